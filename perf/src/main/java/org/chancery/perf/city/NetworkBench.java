@@ -1,202 +1,208 @@
 package org.chancery.perf.city;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.chancery.demo.town.SimulatedCity;
-import org.chancery.demo.town.SimulatedCity.Trip;
-import org.chancery.demo.town.SimulatedCity.TripType;
+import org.chancery.demo.town.ScenarioPeriod;
 import org.chancery.demo.town.SimulationSetup;
 import org.chancery.engine.api.Actor;
-import org.chancery.engine.api.cases.CaseService;
-import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.importer.CityFile;
 import org.chancery.features.city.importer.CityImporter;
-import org.chancery.features.city.twin.CityEntity;
-import org.chancery.features.city.twin.CityState;
+import org.chancery.features.city.planning.SignalNetwork;
+import org.chancery.features.city.planning.TrafficForecast;
+import org.chancery.features.city.planning.TrafficForecast.Alternative;
+import org.chancery.features.city.planning.TripStatistics;
+import org.chancery.features.city.planning.Turn;
+import org.chancery.features.city.traffic.TrafficModel;
 import org.chancery.features.city.twin.CityVocabulary;
-import org.chancery.features.city.twin.DeviceUplink;
-import org.chancery.features.city.twin.NgsiService;
+import org.chancery.features.city.twin.DeviceCommand;
+import org.chancery.features.city.twin.TrafficModelFiles;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.locationtech.jts.geom.Coordinate;
 
 /**
- * {@code bench network}: runs the closed loop on someone else's SUMO scenario, with its own demand and signal timings and
- * the shipped rules. No operator answers, so only automatic plans have an effect.
+ * {@code bench network}: runs traffic relief on someone else's SUMO scenario. The scenario runs in a SUMO process of its
+ * own, whose devices speak the device protocol. The twin gets the network, its timings and turning counts, but no routes.
  *
- * <p>A survey with another seed chooses the corridor, by a rule that knows nothing of the plans. It starts at the signal
- * approach with the longest queue, and follows the largest flow.
+ * <p>The scenario runs once with seed 0, to be counted. An operator then asks for a daily plan, and approves what is
+ * proposed. Each day on which the case commands the signals has another seed, and is compared with the same seed alone.
  */
 public final class NetworkBench {
 
+    /**
+     * @param files the network, any additional files, and the routes
+     * @param blockedLane whether to add days on which a lane is blocked, of which the twin is not told
+     * @param allPlans whether to compare every plan's forecast with its effect, by loading it into the scenario as a file
+     */
+    public record Options(int seeds, List<Path> files, boolean fixedTime, boolean blockedLane, boolean allPlans) {}
+
     private static final Actor ADMIN = new Actor("p-admin", "it", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
-    private static final Duration PERIOD = Duration.ofMinutes(55);
-    private static final int CORRIDOR_ROADS = 6;
 
     /** Where the network is placed does not affect its traffic. */
     private static final String ANY_PROJECTION = "+proj=merc +datum=WGS84";
 
-    private final List<Path> files;
+    private final Options options;
     private final Path directory;
+    private final List<Path> modelFiles;
+    private final SignalNetwork network;
+    private final ScenarioBaseline scenario;
+    private final Duration length;
     private final List<String> missedTargets = new ArrayList<>();
 
-    private NetworkBench(List<Path> files, Path directory) {
-        this.files = files;
+    private NetworkBench(Options options, Path directory) throws IOException {
+        this.options = options;
         this.directory = directory;
+        modelFiles = options.files.stream().filter(file -> !file.toString().endsWith(".rou.xml")).toList();
+        network = SignalNetwork.read(modelFiles);
+        ScenarioPeriod period = ScenarioPeriod.of(options.files);
+        length = Duration.ofSeconds(period.end() - period.start());
+        scenario = new ScenarioBaseline(Files.createDirectory(directory.resolve("alone")), period, options.seeds);
     }
 
     /** @return the missed targets */
-    public static List<String> run(int seeds, List<Path> files) throws Exception {
-        NetworkBench bench = new NetworkBench(files, Files.createTempDirectory("chancery-bench-network"));
+    public static List<String> run(Options options) throws Exception {
+        Path directory = Files.createTempDirectory("chancery-bench-network");
         try {
-            List<String> route = bench.survey();
-            System.out.println("Corridor: " + route);
-            for (int seed = 1; seed <= seeds; seed++) {
-                bench.compare(seed, route);
-            }
+            NetworkBench bench = new NetworkBench(options, directory);
+            bench.run();
+            return bench.missedTargets;
         } finally {
-            DataFiles.deleteRecursively(bench.directory);
-        }
-        return bench.missedTargets;
-    }
-
-    private List<String> survey() throws Exception {
-        try (ClosedLoopRun node = startNode(0, road -> true)) {
-            CityState city = node.readModel().now();
-            Map<String, Double> sums = new HashMap<>();
-            runAlone(
-                    0,
-                    city,
-                    "",
-                    report -> city.entity(report.device())
-                            .orElseThrow()
-                            .links(CityVocabulary.OBSERVES)
-                            .forEach(road -> report.values()
-                                    .forEach((attribute, value) ->
-                                            sums.merge(attribute + road, (Double) value, Double::sum))));
-            Function<String, Comparator<String>> by =
-                    attribute -> Comparator.comparing(road -> sums.get(attribute + road));
-            Optional<String> first = city.ofType(CityVocabulary.ROAD).stream()
-                    .filter(road -> !road.links(CityVocabulary.ENDS_AT).isEmpty())
-                    .map(CityEntity::id)
-                    .max(by.apply(CityVocabulary.QUEUE));
-            return Stream.iterate(
-                            first,
-                            Optional::isPresent,
-                            road -> road.flatMap(city::entity).orElseThrow().links(CityVocabulary.NEXT_ROADS).stream()
-                                    .max(by.apply(CityVocabulary.FLOW)))
-                    .limit(CORRIDOR_ROADS)
-                    .map(Optional::orElseThrow)
-                    .toList();
+            DataFiles.deleteRecursively(directory);
         }
     }
 
-    private void compare(int seed, List<String> route) throws Exception {
-        try (ClosedLoopRun node = startNode(seed, route::contains)) {
-            node.ngsi()
-                    .handle(
-                            ADMIN,
-                            NgsiService.Request.json(
-                                    "POST",
-                                    "/corridors",
-                                    JsonCodec.write(Map.of(
-                                                    "name", "Main", "from", route.getFirst(), "to", route.getLast()))
-                                            .getBytes(UTF_8)));
-            CityState city = node.readModel().now();
-            String corridor =
-                    city.ofType(CityVocabulary.CORRIDOR).iterator().next().id();
-            List<Trip> without = runAlone(seed, city, corridor, report -> {});
-            node.run(PERIOD, () -> false);
-            List<Trip> with = node.city().trips(corridor);
-            System.out.printf("Seed %d: %d alerts%n", seed, node.jams().count());
-            CityBench.reportChange("along the corridor", TripType.CORRIDOR, without, with);
-            CityBench.reportChange("across it", TripType.CROSS, without, with);
-            CityBench.reportChange("by bus", TripType.BUS, without, with);
+    private void run() throws Exception {
+        TrafficModelFiles model = new TrafficModelFiles(modelFiles, !options.fixedTime);
+        try (ClosedLoopRun node = new ClosedLoopRun(setup(0, options.files), Optional.of(model), directory)) {
+            importCity(node);
+            Instant morning = node.now();
+            node.fastForward(length.plusMinutes(1));
+            String number = node.openCase(Map.of(
+                    CityCaseService.SUBJECT, TrafficModel.signalId(network.programs().getFirst()),
+                    "rule", "manual",
+                    "days", "weekdays",
+                    "from", node.timeOfDay(morning),
+                    "hours", String.valueOf(length.toMinutes() / 60.0)));
+            node.awaitIdle();
+            Optional<TrafficForecast> forecast = node.findForecast(number);
+            if (forecast.isEmpty()) {
+                missedTargets.add("no forecast: " + node.readTask(number).get("forecast"));
+                return;
+            }
             System.out.printf(
-                    "  all trips           %4.0f s without action, %4.0f s with: %+5.1f %% (%d trips)%n",
-                    Trip.meanSeconds(without),
-                    Trip.meanSeconds(with),
-                    100 * (Trip.meanSeconds(with) / Trip.meanSeconds(without) - 1),
-                    with.size());
-            node.jams().flatMap(jam -> jam.caseNumber().stream()).distinct().forEach(number -> checkCase(node, number));
-            if (!node.conformanceFindings().isEmpty()
-                    || node.engine().workload().incidents() > 0) {
-                missedTargets.add("seed " + seed + ": a finding or an incident");
+                    "The model fits %.0f %% of %d counted approaches%n", 100 * forecast.get().fit(), countedEdges().size());
+            List<TripStatistics> baseline = scenario.simulate(options.files, Optional.empty());
+            if (forecast.get().recommended().isEmpty()) {
+                System.out.println("No plan is proposed, so nothing changes");
+            } else {
+                Alternative proposed = forecast.get().recommended().orElseThrow();
+                System.out.printf("Proposed: %s, forecast %+.1f %%%n", proposed.plan().name(), proposed.percent().mean());
+                report("as commanded", baseline, runDays(node, morning, options.files));
+                if (options.blockedLane) {
+                    List<Path> blocked = Stream.concat(options.files.stream(), Stream.of(scenario.blockBusiestLane(network))).toList();
+                    report("blocked lane", scenario.simulate(blocked, Optional.empty()), runDays(node, morning, blocked));
+                }
+            }
+            checkLedger(node, number);
+            if (options.allPlans) {
+                compareAllPlans(forecast.get(), baseline);
             }
         }
     }
 
-    private void checkCase(ClosedLoopRun node, String number) {
-        Map<String, String> facts = new HashMap<>();
-        for (CaseService.Step step : node.engine().cases().auditTrail(ClosedLoopRun.AUDITOR, number)) {
-            JsonCodec.parse(new String(node.engine().ledger().record(step.leaf()), UTF_8))
-                    .findValues("facts")
-                    .forEach(values -> values.forEachEntry((name, value) -> facts.put(name, value.asString(""))));
+    /** Runs the scenario on each day on which the case applies its plan, until all seeds are used. */
+    private List<TripStatistics> runDays(ClosedLoopRun node, Instant morning, List<Path> files) throws Exception {
+        List<TripStatistics> days = new ArrayList<>();
+        for (int skipped = 0; days.size() < options.seeds; skipped++) {
+            if (skipped > 7) {
+                throw new IllegalStateException("The plan was not applied for a week");
+            }
+            node.answerTasks();
+            Instant start = morning.plus(Duration.ofDays(Duration.between(morning, node.now()).toDays() + 1));
+            node.city().restart(setup(days.size() + 1, files));
+            node.jumpTo(start);
+            node.fastForward(Duration.ofSeconds(1));
+            if (node.isAt("inForce")) {
+                node.fastForward(Duration.between(node.now(), start.plus(length).plus(ScenarioBaseline.DRAIN)));
+                days.add(node.city().finish());
+                skipped = 0;
+            }
         }
-        long commands = node.readModel().commands(number).stream()
-                .filter(command -> command.stage().isFinal())
-                .count();
+        return days;
+    }
+
+    private void report(String name, List<TripStatistics> baseline, List<TripStatistics> planned) {
+        TripStatistics without = TripStatistics.mean(baseline);
+        TripStatistics with = TripStatistics.mean(planned);
+        DoubleSummaryStatistics seeds = baseline.stream().mapToDouble(TripStatistics::seconds).summaryStatistics();
+        double noise = 100 * (seeds.getMax() - seeds.getMin()) / 2 / seeds.getAverage();
         System.out.printf(
-                "  %s: %d commands; last forecast of plan A: corridor saves %s %%, across loses %s %%, all lose %s %%%n",
-                number, commands, facts.get("gainA"), facts.get("riseA"), facts.get("overallA"));
-        if ("none".equals(facts.get("forecast"))) {
-            missedTargets.add(number + ": no forecast");
-        } else if (commands > 0
-                && (Double.parseDouble(facts.get("gain")) <= 0 || Double.parseDouble(facts.get("overall")) > 0)) {
-            missedTargets.add(number + ": applied a plan that was forecast to be worse");
+                "%s: %.0f s without, %.0f s with: %+.1f %% (seeds differ by %.1f %%); unfinished %.1f and %.1f of %.0f trips%n",
+                name, without.seconds(), with.seconds(), with.changeFrom(without), noise, without.unfinished(), with.unfinished(), with.trips());
+        if (with.changeFrom(without) > noise || with.unfinished() > without.unfinished()) {
+            missedTargets.add(name + ": the plan does harm");
         }
     }
 
-    private List<Trip> runAlone(int seed, CityState city, String corridor, Consumer<DeviceUplink.Report> observer) {
-        SteppedClock clock = new SteppedClock();
-        try (SimulatedCity simulation =
-                SimulatedCity.standalone(setup(seed), directory.resolve("alone"), clock.inOfficeZone())) {
-            simulation.follow(city);
-            for (int second = 0; second < PERIOD.toSeconds(); second++) {
-                clock.tick();
-                simulation.step().forEach(observer);
-            }
-            return simulation.trips(corridor);
+    private void checkLedger(ClosedLoopRun node, String number) {
+        List<DeviceCommand> commands = node.readModel().commands(number).stream()
+                .filter(command -> command.stage().isFinal())
+                .toList();
+        long confirmed = commands.stream().filter(it -> it.stage() == DeviceCommand.Stage.CONFIRMED).count();
+        System.out.printf("%s: %d of %d commands confirmed%n", number, confirmed, commands.size());
+        if (confirmed < commands.size() || !node.conformanceFindings().isEmpty()) {
+            missedTargets.add("a failed command, or a finding");
         }
     }
 
-    /** Starts a node, and imports the network and a detector for each of the selected roads. */
-    private ClosedLoopRun startNode(int seed, Predicate<String> observed) throws Exception {
-        ClosedLoopRun node = new ClosedLoopRun(setup(seed), directory.resolve("node-" + seed));
-        importFile(node, files.getFirst(), ANY_PROJECTION);
+    private void compareAllPlans(TrafficForecast forecast, List<TripStatistics> baseline) throws IOException {
+        int rightSigns = 0;
+        for (Alternative alternative : forecast.alternatives()) {
+            TrafficForecast.Range expected = alternative.percent();
+            double real = TripStatistics.mean(scenario.simulate(options.files, Optional.of(alternative.plan())))
+                    .changeFrom(TripStatistics.mean(baseline));
+            System.out.printf(
+                    "  %-13s forecast %+5.1f %% (%+.0f to %+.0f), real %+5.1f %%%n",
+                    alternative.plan().name(), expected.mean(), expected.best(), expected.worst(), real);
+            rightSigns += real < 0 == expected.mean() < 0 ? 1 : 0;
+        }
+        System.out.printf("The sign is right for %d of %d plans%n", rightSigns, forecast.alternatives().size());
+    }
+
+    private List<String> countedEdges() {
+        return network.turnsToCount().stream().map(Turn::from).distinct().sorted().toList();
+    }
+
+    /** Imports the network, and a detector for each road whose counts the planner asks for. */
+    private void importCity(ClosedLoopRun node) throws IOException {
+        importFile(node, options.files.getFirst(), ANY_PROJECTION);
         List<String> rows = new ArrayList<>(List.of("type,id,observes,longitude,latitude,period"));
-        for (CityEntity road : node.readModel().now().ofType(CityVocabulary.ROAD)) {
-            Coordinate at = road.location().orElseThrow().getCoordinate();
-            if (observed.test(road.id())) {
-                rows.add("Detector,%s,%s,%s,%s,30".formatted(rows.size(), road.id(), at.x, at.y));
-            }
+        for (String edge : countedEdges()) {
+            String road = CityVocabulary.idFromKey(CityVocabulary.ROAD, edge);
+            Coordinate at = node.readModel().now().entity(road).orElseThrow().location().orElseThrow().getCoordinate();
+            rows.add("Detector,%s,%s,%s,%s,30".formatted(rows.size(), road, at.x, at.y));
         }
         importFile(node, Files.write(directory.resolve("detectors.csv"), rows), "");
-        return node;
     }
 
     private static void importFile(ClosedLoopRun node, Path file, String crs) {
-        CityImporter.preview(
-                        CityFile.of(file, crs, ""), CityImporter.Endpoint.of(node.ngsi(), ADMIN), (done, total) -> {})
-                .apply((done, total) -> {})
+        CityImporter.preview(CityFile.of(file, crs, ""), CityImporter.Endpoint.of(node.ngsi(), ADMIN), (_, _) -> {})
+                .apply((_, _) -> {})
                 .problems()
                 .forEach(problem -> System.out.println("Skipped " + problem));
     }
 
-    private SimulationSetup setup(int seed) {
-        return new SimulationSetup(seed, 0, false, false, files);
+    private static SimulationSetup setup(int seed, List<Path> files) {
+        return new SimulationSetup(seed, 0, false, false, files, true);
     }
 }

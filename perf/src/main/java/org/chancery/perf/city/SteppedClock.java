@@ -15,6 +15,10 @@ final class SteppedClock implements InstantSource {
         now.updateAndGet(then -> then.plusSeconds(1));
     }
 
+    void set(Instant time) {
+        now.set(time);
+    }
+
     @Override
     public Instant instant() {
         return now.get();

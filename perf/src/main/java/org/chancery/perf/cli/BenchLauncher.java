@@ -1,5 +1,6 @@
 package org.chancery.perf.cli;
 
+import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import org.chancery.perf.alerts.BeijingAirBench;
 import org.chancery.perf.city.CityBench;
 import org.chancery.perf.city.IngestBench;
 import org.chancery.perf.city.NetworkBench;
-import org.chancery.perf.city.SignalPlanBench;
 import org.chancery.perf.cluster.AgeBench;
 import org.chancery.perf.cluster.PeerBench;
 import org.chancery.perf.cluster.RestartBench;
@@ -113,15 +113,14 @@ public final class BenchLauncher {
     }
 
     @Command
-    int network(@Parameters(index = "0") int seeds, @Parameters(index = "1..*", arity = "2..*") List<Path> files)
+    int network(
+            @Parameters(index = "0") int seeds,
+            @Parameters(index = "1..*", arity = "2..*") List<Path> files,
+            @Option(names = "--fixed-time") boolean fixedTime,
+            @Option(names = "--blocked-lane") boolean blockedLane,
+            @Option(names = "--all-plans") boolean allPlans)
             throws Exception {
-        return reportTargets(NetworkBench.run(seeds, files));
-    }
-
-    @Command
-    int plans(@Parameters(index = "0") int seeds, @Parameters(index = "1..*", arity = "2..*") List<Path> files)
-            throws Exception {
-        return reportTargets(SignalPlanBench.run(seeds, files));
+        return reportTargets(NetworkBench.run(new NetworkBench.Options(seeds, files, fixedTime, blockedLane, allPlans)));
     }
 
     @Command

@@ -1,5 +1,7 @@
 package org.chancery.demo.town;
 
+import org.chancery.features.city.planning.TripStatistics;
+import org.chancery.features.city.twin.TrafficModelFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -12,13 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.demo.town.SimulatedCity.Trip;
 import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
-import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.ReadingSource;
 import org.chancery.features.city.twin.TwinConfig;
 
 /**
@@ -30,20 +31,20 @@ public final class CitySimulation implements AutoCloseable {
     /** The reporting period of a scenario's devices that declare none, in seconds. */
     private static final int DEFAULT_PERIOD = 60;
 
-    final SimulationSetup setup;
+    volatile SimulationSetup setup;
     final Clock clock;
 
     private final Path directory;
     private final ZoneId zone;
     private final Optional<SumoLauncher> sumo;
     private final DeviceFaultInjector faults = new DeviceFaultInjector();
-    private final TrafficForecaster forecaster = new TrafficForecaster();
     private final List<CityEntity> entities;
 
     /** The twin's roads and traffic devices; see {@link TrafficLayout#select}. */
     private List<CityEntity> layout = List.of();
 
     private DeviceSimulator devices;
+    private Optional<TrafficModelFiles> model = Optional.empty();
     private boolean closed;
 
     /** @param sumo empty to play the recording */
@@ -79,7 +80,7 @@ public final class CitySimulation implements AutoCloseable {
     }
 
     /**
-     * Takes over the city's corridors, signal plans and diversions. SUMO loads them at its start, so a change restarts it.
+     * Takes over the city's detectors, signals and diversions. SUMO loads them at its start, so a change restarts it.
      *
      * @return whether it must be started again
      */
@@ -93,8 +94,8 @@ public final class CitySimulation implements AutoCloseable {
         return true;
     }
 
-    public TrafficForecastService.Source source() {
-        return sumo.isPresent() ? TrafficForecastService.Source.SIMULATION : TrafficForecastService.Source.RECORDING;
+    public ReadingSource source() {
+        return sumo.isPresent() ? ReadingSource.SIMULATION : ReadingSource.RECORDING;
     }
 
     /** Starts the simulation unless it is already running. */
@@ -114,19 +115,20 @@ public final class CitySimulation implements AutoCloseable {
         }
     }
 
-    private TrafficModel startTraffic() throws IOException {
+    private TrafficSource startTraffic() throws IOException {
+        String options = setup.live() ? "" : " " + TripStatistics.OPTIONS;
         if (!setup.scenario().isEmpty()) {
             SumoLauncher launcher =
                     sumo.orElseThrow(() -> new IOException("a scenario needs SUMO (Debian: apt install sumo)"));
             return SumoTraffic.start(
                     SumoNetwork.ofScenario(launcher, directory, setup.scenario(), layout),
-                    new ScenarioTrips(setup.seed()));
+                    new ScenarioTrips(setup.seed()), options).countOnly(setup.countsOnly());
         }
         return sumo.isEmpty()
                 ? new RecordedTraffic()
                 : SumoTraffic.start(
                         TownNetworkWriter.build(sumo.get(), directory, layout.isEmpty() ? entities : layout),
-                        TrafficDemand.of(setup.seed(), setup.congested()));
+                        TrafficDemand.of(setup.seed(), setup.congested()), options);
     }
 
     public synchronized List<Report> step() {
@@ -149,8 +151,31 @@ public final class CitySimulation implements AutoCloseable {
         }
     }
 
-    public List<Trip> trips(String corridor) {
-        return ifRunning(it -> it.traffic.trips(corridor)).orElse(List.of());
+    /** See {@link SimulatedCity#finish}. */
+    synchronized TripStatistics finish() throws IOException {
+        try {
+            return ((SumoTraffic) devices.traffic).finish();
+        } finally {
+            stop();
+        }
+    }
+
+    synchronized void restart(SimulationSetup next) {
+        stop();
+        setup = next;
+    }
+
+    /** Writes the town's network apart from the simulation's own copy, which changes with every start. */
+    synchronized Optional<TrafficModelFiles> trafficModel() {
+        if (model.isEmpty() && setup.scenario().isEmpty() && sumo.isPresent()) {
+            try {
+                Path written = TownNetworkWriter.build(sumo.get(), directory.resolve("model"), List.of()).directory();
+                model = Optional.of(new TrafficModelFiles(List.of(written.resolve(TownNetworkWriter.NETWORK_FILE)), true));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return model;
     }
 
     public AutoCloseable inject(FaultInjection fault) {
@@ -159,12 +184,6 @@ public final class CitySimulation implements AutoCloseable {
 
     boolean isReplayed(String device) {
         return faults.isActive(new FaultInjection.Replayed(device));
-    }
-
-    /** Compares the plans. The simulation is blocked only while its state is saved. */
-    public List<TrafficForecastService.Outcome> compare(String corridor, Duration horizon) {
-        return forecaster.compare(
-                file -> ifRunning(it -> it.traffic.save(file)).flatMap(saved -> saved), corridor, horizon);
     }
 
     private synchronized <T> Optional<T> ifRunning(Function<DeviceSimulator, T> action) {
@@ -182,7 +201,6 @@ public final class CitySimulation implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        forecaster.close();
         stop();
     }
 }

@@ -18,6 +18,6 @@ class DemoTownConfiguration {
     @Bean
     SimulationSetup simulationSetup(CityProperties city) {
         List<Path> scenario = city.scenario().stream().map(Path::of).toList();
-        return new SimulationSetup(city.seed(), city.sensors(), true, true, scenario);
+        return new SimulationSetup(city.seed(), city.sensors(), true, true, scenario, false);
     }
 }

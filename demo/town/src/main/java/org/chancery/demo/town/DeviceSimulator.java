@@ -1,5 +1,7 @@
 package org.chancery.demo.town;
 
+import java.util.TreeMap;
+import org.chancery.features.city.twin.PlanCommand;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ final class DeviceSimulator {
      */
     record InitialState(Instant createdAt, Function<String, Map<String, SensorReading>> reported) {}
 
-    final TrafficModel traffic;
+    final TrafficSource traffic;
 
     private final AirQualityModel air;
     private final ElectricityModel power;
@@ -36,8 +38,11 @@ final class DeviceSimulator {
     /** The index of the last period in which each device reported. */
     private final Map<String, Long> lastReportedPeriod = new HashMap<>();
 
+    /** When each device that follows a plan returns to normal. */
+    private final Map<String, Instant> planEnds = new TreeMap<>();
+
     DeviceSimulator(
-            long seed, List<CityEntity> entities, TrafficModel traffic, DeviceFaultInjector faults, Instant createdAt) {
+            long seed, List<CityEntity> entities, TrafficSource traffic, DeviceFaultInjector faults, Instant createdAt) {
         this.traffic = traffic;
         this.faults = faults;
         entities.stream().filter(CityGenerator::isDevice).forEach(it -> devices.put(it.id(), it));
@@ -59,6 +64,7 @@ final class DeviceSimulator {
     }
 
     List<Report> step(ZonedDateTime now) {
+        endExpiredPlans(now.toInstant());
         traffic.step();
         air.step(now);
         List<Report> reports = new ArrayList<>();
@@ -71,6 +77,16 @@ final class DeviceSimulator {
             }
         }
         return reports;
+    }
+
+    private void endExpiredPlans(Instant now) {
+        for (String id : List.copyOf(planEnds.keySet())) {
+            if (!planEnds.get(id).isAfter(now)) {
+                TrafficControl control = TrafficControl.of(devices.get(id)).orElseThrow();
+                set(devices.get(id), control.attribute(), control.normalValue());
+                lastReportedPeriod.remove(id);
+            }
+        }
     }
 
     /**
@@ -106,9 +122,13 @@ final class DeviceSimulator {
     private Optional<String> set(CityEntity device, String attribute, String value) {
         String id = device.id();
         if (TrafficControl.of(device)
-                .filter(control -> control.accepts(attribute, value))
+                .filter(control -> control.attribute().equals(attribute))
                 .isPresent()) {
-            return traffic.set(id, value);
+            Optional<String> refusal = traffic.set(id, value);
+            if (refusal.isEmpty()) {
+                planEnds.compute(id, (_, _) -> PlanCommand.parse(value).map(PlanCommand::until).orElse(null));
+            }
+            return refusal;
         }
         if (device.type().equals(CityVocabulary.POST)
                 && attribute.equals(CityVocabulary.REGIME)

@@ -1,5 +1,6 @@
 package org.chancery.demo.town;
 
+import org.chancery.features.city.twin.CityVocabulary;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
@@ -18,14 +19,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.chancery.demo.town.SimulatedCity.Trip;
 import org.chancery.features.city.twin.CityEntity;
 
 /**
  * Loops one recorded cycle of SUMO traffic with an unmanaged jam, for machines without SUMO. The file is gzipped text:
  * a device id, then one line per change in its values, {@code second name=value …}.
  */
-public final class RecordedTraffic implements TrafficModel {
+public final class RecordedTraffic implements TrafficSource {
 
     private static final String FILE = "traffic.txt.gz";
 
@@ -70,11 +70,12 @@ public final class RecordedTraffic implements TrafficModel {
                 .toList();
         Map<String, StringBuilder> tracks = new TreeMap<>();
         Map<String, Map<String, Object>> last = new HashMap<>();
-        try (TrafficModel traffic = SumoTraffic.start(network, TrafficDemand.of(1, true))) {
+        try (TrafficSource traffic = SumoTraffic.start(network, TrafficDemand.of(1, true), "")) {
             for (int second = 0; second < TrafficDemand.CYCLE_SECONDS; second++, traffic.step()) {
                 for (CityEntity device : devices) {
                     if (second % CityGenerator.period(device) == 0) {
-                        Map<String, Object> values = traffic.reading(device.id());
+                        Map<String, Object> values = new HashMap<>(traffic.reading(device.id()));
+                        values.remove(CityVocabulary.TURNS); // without SUMO, there is no forecast that could use them
                         if (!values.equals(last.put(device.id(), values))) {
                             appendLine(tracks.computeIfAbsent(device.id(), StringBuilder::new), second, values);
                         }
@@ -109,16 +110,6 @@ public final class RecordedTraffic implements TrafficModel {
     @Override
     public Optional<String> set(String device, String value) {
         return reading(device).containsValue(value) ? Optional.empty() : Optional.of("recording");
-    }
-
-    @Override
-    public List<Trip> trips(String corridor) {
-        return List.of();
-    }
-
-    @Override
-    public Optional<SumoRun.Snapshot> save(String file) {
-        return Optional.empty();
     }
 
     @Override

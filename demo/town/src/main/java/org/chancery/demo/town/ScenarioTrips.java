@@ -1,5 +1,6 @@
 package org.chancery.demo.town;
 
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -7,16 +8,16 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.chancery.demo.town.TraciClient.Domain;
 
-/** The trips that SUMO loads from a scenario's files. The seed varies the drivers, so a forecast knows all routes. */
+/** The trips that SUMO loads from a scenario's files. The seed varies the drivers. */
 record ScenarioTrips(long departureSeed) implements TripSource {
 
     @Override
-    public List<Departure> step(SumoLauncher.Session sumo, int second, Set<String> active) {
+    public List<Departure> step(SumoLauncher.Session sumo, int second, Map<String, Departure> active) {
         sumo.send(List.of(TraciClient.STEP));
         TraciClient.Values due = sumo.send(List.of(
                 Domain.SIMULATION.get(TraciClient.DEPARTED, ""), Domain.SIMULATION.get(TraciClient.PENDING, "")));
-        List<String> vehicles = Stream.concat(due.nextStrings().stream(), due.nextStrings().stream())
-                .filter(vehicle -> !active.contains(vehicle))
+        List<String> vehicles = Stream.concat(
+                        due.nextStrings().stream(), due.nextStrings().stream().filter(vehicle -> !active.containsKey(vehicle)))
                 .toList();
         TraciClient.Values details = sumo.send(vehicles.stream()
                 .flatMap(vehicle -> Stream.of(
@@ -30,13 +31,13 @@ record ScenarioTrips(long departureSeed) implements TripSource {
             boolean complies =
                     new SplittableRandom(departureSeed + vehicle.hashCode()).nextDouble() < Departure.SIGN_COMPLIANCE;
             departures.add(new Departure(
-                    vehicle, edges, vehicleClass.equals("bus"), second, complies && vehicleClass.equals("passenger")));
+                    vehicle, edges, vehicleClass.equals("bus"), active.containsKey(vehicle) ? active.get(vehicle).second() : second, complies && vehicleClass.equals("passenger")));
         }
         return departures;
     }
 
     @Override
-    public TripSource forForecast() {
-        return new ScenarioTrips(~departureSeed);
+    public int warmUpSeconds() {
+        return 0;
     }
 }

@@ -1,5 +1,9 @@
 package org.chancery.demo.town;
 
+import org.chancery.features.city.planning.TripStatistics;
+import org.chancery.features.city.twin.TrafficModelFiles;
+import org.chancery.features.city.twin.ReadingSource;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,33 +25,6 @@ import org.chancery.features.city.twin.TwinReadModel;
  */
 public final class SimulatedCity implements CitySimulator {
 
-    public enum TripType {
-        /** By car, along two or more roads of the corridor, or diverted from them. */
-        CORRIDOR,
-        /** By car, through one of the corridor's signals in any other way. */
-        CROSS,
-        /** By bus, along or across the corridor. */
-        BUS,
-        ELSEWHERE
-    }
-
-    /**
-     * @param departure relative to the first step; negative for trips already under way then
-     * @param seconds the duration, including the wait to enter the city. For an unfinished trip, a lower bound: the
-     *     elapsed time plus the remaining roads at their speed limit
-     */
-    public record Trip(TripType type, Duration departure, double seconds, boolean finished) {
-
-        /** Returns the mean duration of the trips of this type, or 0 if there are none. */
-        public static double meanSeconds(List<Trip> trips, TripType type) {
-            return meanSeconds(trips.stream().filter(trip -> trip.type == type).toList());
-        }
-
-        public static double meanSeconds(List<Trip> trips) {
-            return trips.stream().mapToDouble(Trip::seconds).average().orElse(0);
-        }
-    }
-
     private final CitySimulation simulation;
     private final Optional<SimulationRunner> runner;
 
@@ -63,11 +40,6 @@ public final class SimulatedCity implements CitySimulator {
      */
     public static SimulatedCity standalone(SimulationSetup setup, Path directory, Clock clock) {
         return new SimulatedCity(CitySimulation.of(setup, new TwinConfig(directory, clock)), Optional.empty());
-    }
-
-    /** Gives a {@link #standalone} simulation the corridors and devices of a twin. */
-    public void follow(CityState city) {
-        simulation.follow(city);
     }
 
     static SimulatedCity start(
@@ -105,9 +77,14 @@ public final class SimulatedCity implements CitySimulator {
         runner.orElseThrow().steps(count, tick);
     }
 
-    /** Returns the active trips and the last 50,000 finished since SUMO started; empty for a recording. */
-    public List<Trip> trips(String corridor) {
-        return simulation.trips(corridor);
+    /** Ends SUMO, and returns all its trips. Only for a simulation that is not live. The next step starts it again. */
+    public TripStatistics finish() throws IOException {
+        return simulation.finish();
+    }
+
+    /** Begins a scenario anew with the next step, with another seed or other trips. */
+    public void restart(SimulationSetup setup) {
+        simulation.restart(setup);
     }
 
     /** Injects a fault from the next step until the handle is closed. */
@@ -116,18 +93,13 @@ public final class SimulatedCity implements CitySimulator {
     }
 
     @Override
-    public Source source() {
+    public ReadingSource source() {
         return simulation.source();
     }
 
-    /**
-     * Compares the plans. Each replaces all current measures on the corridor, so {@code NONE} also ends an active plan.
-     * The forks know the demand level, but not the individual future trips. The horizon is clamped to between 1 and 30
-     * minutes. The result is empty on a follower.
-     */
     @Override
-    public List<Outcome> compare(String corridor, Duration horizon) {
-        return simulation.compare(corridor, horizon);
+    public Optional<TrafficModelFiles> trafficModel() {
+        return simulation.trafficModel();
     }
 
     @Override

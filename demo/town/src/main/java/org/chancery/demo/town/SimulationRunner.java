@@ -19,7 +19,7 @@ import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.DeviceUplink;
 import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.IngestService;
-import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.ReadingSource;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
@@ -67,7 +67,7 @@ public final class SimulationRunner implements AutoCloseable {
             CitySimulation simulation, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
         SimulationRunner runner = new SimulationRunner(simulation, journal, readModel, ingest);
         if (simulation.setup.live()) {
-            if (simulation.source() == TrafficForecastService.Source.RECORDING) {
+            if (simulation.source() == ReadingSource.RECORDING) {
                 LOG.info("SUMO is not installed, so the city's traffic is a recording that commands cannot change."
                         + " To simulate it, install SUMO (Debian: apt install sumo) and restart");
             }

@@ -16,12 +16,13 @@ import org.chancery.features.city.twin.TwinReadModel;
  * @param congested whether rush-hour demand exceeds the capacity of the normal signal programme
  * @param live whether the simulation runs in real time; otherwise the caller must call {@link #step}
  * @param scenario SUMO files whose traffic runs on the imported roads; empty for the generated town
+ * @param countsOnly whether detectors report nothing but turning counts
  */
-public record SimulationSetup(long seed, int sensors, boolean congested, boolean live, List<Path> scenario)
+public record SimulationSetup(long seed, int sensors, boolean congested, boolean live, List<Path> scenario, boolean countsOnly)
         implements CitySimulator.Factory {
 
     public SimulationSetup(long seed, int sensors, boolean congested, boolean live) {
-        this(seed, sensors, congested, live, List.of());
+        this(seed, sensors, congested, live, List.of(), false);
     }
 
     @Override

@@ -21,9 +21,6 @@ public final class StreetGenerator {
     /** The name suffixes of the two additional detectors at each corridor entry. */
     private static final List<String> EXTRA_DETECTOR_SUFFIXES = List.of("-b", "-c");
 
-    /** Crossing platoons arrive at the start of their green, so ending it this much earlier delays few of them. */
-    private static final int EXTRA_GREEN_SECONDS = 12;
-
     private static final BilingualName AVENUE = new BilingualName("香樟大道", "Camphor Avenue");
 
     // Five of these names match the address list that the demo uses to register companies.
@@ -70,12 +67,6 @@ public final class StreetGenerator {
         BilingualName line = new BilingualName("1路公交", "Line 1");
         all.add(linkToCorridor(line.toEntity(CityVocabulary.BUS_LINE, "1"), true)
                 .withLocation(LocalPoint.line(axis))
-                .withProperty(
-                        CityVocabulary.PRIORITY_LANES,
-                        RoadSegment.ALL.stream()
-                                .filter(RoadSegment::isOnCorridor)
-                                .map(road -> road.name() + "_0")
-                                .toList())
                 .withProperty(CityVocabulary.PERIOD, 60));
         for (int i = 0; i < BUSES; i++) {
             all.add(linkToCorridor(line.numbered("车", "bus", i + 1).toEntity(CityVocabulary.BUS, "1-" + (i + 1)), true)
@@ -91,7 +82,6 @@ public final class StreetGenerator {
         return linkToCorridor(
                         CityDistrict.locate(name.toEntity(CityVocabulary.SIGNAL, junction.name()), junction.position()),
                         junction.isOnCorridor())
-                .withProperty(CityVocabulary.EXTRA_GREEN, EXTRA_GREEN_SECONDS)
                 .withProperty(CityVocabulary.PERIOD, 60);
     }
 

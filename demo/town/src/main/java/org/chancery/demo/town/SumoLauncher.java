@@ -38,12 +38,12 @@ public final class SumoLauncher {
      * Starts SUMO and connects. SUMO cannot bind to loopback only, but stops listening after its first client, so the
      * port is tried every few milliseconds. If another client connects first, this fails and the process is killed.
      */
-    Session start(Path directory, String name, String options) throws IOException {
+    Session start(Path directory, String options) throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        Path log = directory.resolve(name + ".log");
+        Path log = directory.resolve("sumo.log");
         Process process = installation.start("sumo", directory, options + " --remote-port " + port, log);
         try {
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
@@ -99,6 +99,14 @@ public final class SumoLauncher {
                         "SUMO has failed ("
                                 + findLoggedError().orElse(e.getCause().toString()) + "); see its log in " + log,
                         e.getCause());
+            }
+        }
+
+        /** Lets SUMO write its outputs and exit. */
+        void finish() throws IOException {
+            send(List.of(TraciClient.CLOSE));
+            if (!awaitExit(process, TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS))) {
+                throw new IOException("SUMO did not exit; see its log in " + log);
             }
         }
 

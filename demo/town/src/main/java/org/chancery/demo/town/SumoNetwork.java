@@ -16,11 +16,11 @@ import org.chancery.features.city.importer.RoadNetwork;
 import org.chancery.features.city.twin.CityEntity;
 
 /**
- * A directory of SUMO files, with one more that holds the twin's devices and peak programmes.
+ * A directory of SUMO files, with one more that holds the twin's detectors.
  *
  * @param options the command-line options that load them
  */
-record SumoNetwork(SumoLauncher sumo, Path directory, String options, TrafficLayout layout, TrafficControls controls) {
+record SumoNetwork(SumoLauncher sumo, Path directory, String options, TrafficLayout layout) {
 
     private static final String DEVICES_FILE = "devices.add.xml";
 
@@ -43,7 +43,7 @@ record SumoNetwork(SumoLauncher sumo, Path directory, String options, TrafficLay
                 definitions.add(name);
             }
         }
-        return load(sumo, directory, definitions, routes.toString(), entities);
+        return load(sumo, directory, definitions, routes + " -b " + ScenarioPeriod.of(files).start(), entities);
     }
 
     /** @param files the names of the network and of its additional files */
@@ -55,25 +55,20 @@ record SumoNetwork(SumoLauncher sumo, Path directory, String options, TrafficLay
                         .map(name -> CityFile.of(directory.resolve(name), "", ""))
                         .toList()),
                 entities);
-        TrafficControls controls = new TrafficControls(layout);
         Files.writeString(
                 directory.resolve(DEVICES_FILE),
-                Stream.concat(
-                                controls.definitions(),
-                                TrafficDetector.createAll(layout).values().stream()
-                                        .flatMap(TrafficDetector::definitions))
+                TrafficDetector.createAll(layout).values().stream()
+                        .flatMap(TrafficDetector::definitions)
                         .collect(Collectors.joining("\n", "<additional>\n", "\n</additional>\n")));
         String additional =
                 Stream.concat(files.stream().skip(1), Stream.of(DEVICES_FILE)).collect(Collectors.joining(","));
         return new SumoNetwork(
-                sumo, directory, "-n " + files.getFirst() + " -a " + additional + extraOptions, layout, controls);
+                sumo, directory, "-n " + files.getFirst() + " -a " + additional + extraOptions, layout);
     }
 
-    /** @param name the name of the log file */
-    SumoLauncher.Session start(String name, long seed, String extraOptions) throws IOException {
+    SumoLauncher.Session start(long seed, String extraOptions) throws IOException {
         return sumo.start(
                 directory,
-                name,
                 options
                         + " --xml-validation.net never --xml-validation.routes never --no-step-log --collision.action none --seed "
                         + Math.floorMod(seed, Integer.MAX_VALUE) + extraOptions);

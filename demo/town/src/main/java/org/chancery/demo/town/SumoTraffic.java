@@ -1,36 +1,35 @@
 package org.chancery.demo.town;
 
+import org.chancery.features.city.planning.TripStatistics;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.demo.town.SimulatedCity.Trip;
 import org.chancery.demo.town.TraciClient.Command;
 import org.chancery.demo.town.TraciClient.Domain;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.locationtech.jts.geom.Coordinate;
 
 /** Traffic simulated by SUMO, as measured by the roadside devices. */
-final class SumoTraffic implements TrafficModel {
+final class SumoTraffic implements TrafficSource {
 
     private final SumoRun run;
     private final Map<String, TrafficDetector> detectors;
-    private final TrafficControls controls;
+    private boolean countsOnly;
 
     private SumoTraffic(SumoRun run) {
         this.run = run;
         this.detectors = TrafficDetector.createAll(run.network.layout());
-        this.controls = run.network.controls();
     }
 
-    static SumoTraffic start(SumoNetwork network, TripSource demand) throws IOException {
-        SumoTraffic traffic = new SumoTraffic(SumoRun.start(network, demand));
+    static SumoTraffic start(SumoNetwork network, TripSource demand, String options) throws IOException {
+        SumoTraffic traffic = new SumoTraffic(new SumoRun(network, demand, options));
         try {
-            traffic.run.applySettings(network.controls().defaults());
-            for (int i = 0; i < TrafficDemand.WARM_UP_SECONDS; i++) {
+            for (int i = 0; i < demand.warmUpSeconds(); i++) {
                 traffic.step();
             }
+            traffic.detectors.values().forEach(detector -> detector.reading(traffic.run)); // nobody counted these
             return traffic;
         } catch (RuntimeException e) {
             traffic.close();
@@ -38,10 +37,16 @@ final class SumoTraffic implements TrafficModel {
         }
     }
 
+    /** Makes the detectors report nothing but turning counts. */
+    SumoTraffic countOnly(boolean only) {
+        countsOnly = only;
+        return this;
+    }
+
     @Override
     public void step() {
         run.step();
-        if (run.second() % TrafficDetector.SAMPLE_SECONDS == 0) {
+        if (!countsOnly && run.second() % TrafficDetector.SAMPLE_SECONDS == 0) {
             List<Command> queries = new ArrayList<>();
             detectors.values().forEach(it -> it.addQueries(queries));
             TraciClient.Values results = run.sumo.send(queries);
@@ -52,16 +57,12 @@ final class SumoTraffic implements TrafficModel {
     @Override
     public Map<String, Object> reading(String device) {
         if (detectors.containsKey(device)) {
-            return detectors.get(device).reading();
+            return detectors.get(device).reading(run);
         }
         if (StreetGenerator.FLEET.contains(device)) {
             return readBus(StreetGenerator.FLEET.indexOf(device));
         }
-        return controls.find(device)
-                .map(control -> Map.<String, Object>of(
-                        control.attribute(),
-                        controls.read(run.sumo, List.of(device)).get(device)))
-                .orElse(Map.of());
+        return run.controls.read(device);
     }
 
     /** Returns a bus's values. Between trips, and while waiting to enter the city, it is stationary at a terminus. */
@@ -95,21 +96,13 @@ final class SumoTraffic implements TrafficModel {
 
     @Override
     public Optional<String> set(String device, String value) {
-        if (controls.find(device).isEmpty()) {
-            return Optional.of("unsupported");
-        }
-        run.applySettings(Map.of(device, value));
-        return Optional.empty();
+        return run.controls.set(device, value) ? Optional.empty() : Optional.of("unsupported");
     }
 
-    @Override
-    public List<Trip> trips(String corridor) {
-        return run.trips(corridor);
-    }
-
-    @Override
-    public Optional<SumoRun.Snapshot> save(String file) {
-        return Optional.of(run.save(file));
+    /** Ends SUMO, which must have been started with {@link TripStatistics#OPTIONS}. */
+    TripStatistics finish() throws IOException {
+        run.sumo.finish();
+        return TripStatistics.read(run.network.directory());
     }
 
     @Override

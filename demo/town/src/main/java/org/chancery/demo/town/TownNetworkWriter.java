@@ -22,6 +22,8 @@ record TownNetworkWriter(Path directory) {
     private static final int YELLOW = 3;
     private static final int EVEN_GREEN = CYCLE / 2 - YELLOW;
 
+    static final String NETWORK_FILE = "town.net.xml";
+
     private static final String VEHICLES = """
             <vType id="car" length="4.6" minGap="2" speedDev="0.08"/>
             <vType id="bus" vClass="bus" maxSpeed="15.3" speedDev="0"/>
@@ -54,11 +56,13 @@ record TownNetworkWriter(Path directory) {
                                 .map(TownNetworkWriter::route)));
         sumo.netconvert(
                 directory,
-                "-n nodes.xml -e edges.xml -x connections.xml -i tlLogics.xml -o town.net.xml"
+                "-n nodes.xml -e edges.xml -x connections.xml -i tlLogics.xml -o " + NETWORK_FILE
                         + " --no-turnarounds --no-internal-links --offset.disable-normalization");
+        Path file = directory.resolve(NETWORK_FILE); // its comment holds the time, which would change its hash
+        Files.writeString(file, Files.readString(file).replaceFirst("(?s)<!--.*?-->", ""));
         // Teleporting out of jams is disabled, because it would shorten the measured trips.
         return SumoNetwork.load(
-                sumo, directory, List.of("town.net.xml", "additional.xml"), " --time-to-teleport -1", entities);
+                sumo, directory, List.of(NETWORK_FILE, "additional.xml"), " --time-to-teleport -1", entities);
     }
 
     private void write(String root, Stream<String> lines) throws IOException {

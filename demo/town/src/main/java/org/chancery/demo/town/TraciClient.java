@@ -24,7 +24,6 @@ final class TraciClient {
         SIGNAL(0xa2),
         LANE(0xa3),
         VEHICLE(0xa4),
-        POINT(0xa7),
         EDGE(0xaa),
         SIMULATION(0xab),
         LANE_AREA(0xad);
@@ -39,7 +38,7 @@ final class TraciClient {
             return new Command(getCode, variable, id, null);
         }
 
-        /** @param value a string, an integer, a string array, a list of these for a compound, or null for none */
+        /** @param value a string, an integer, a double, a string array, a list of these for a compound, or null for none */
         Command set(int variable, String id, Object value) {
             return new Command(getCode + 0x20, variable, id, value);
         }
@@ -55,26 +54,26 @@ final class TraciClient {
     /** Advances the simulation by one step. Must be the last command in its message. */
     static final Command STEP = new Command(0x02, 0, "", null);
 
+    static final Command CLOSE = new Command(0x7f, 0, "", null);
+
     static final int MEAN_SPEED = 0x11;
     static final int VEHICLES = 0x12;
     static final int OCCUPANCY = 0x13;
     static final int HALTING = 0x14;
+    static final int SET_PHASE = 0x22;
     static final int SWITCH_PROGRAMME = 0x23;
-    static final int PROGRAMME = 0x29;
-    static final int ALLOWED = 0x34;
+    static final int CURRENT_PHASE = 0x28;
+    static final int LOAD_PROGRAMME = 0x2c;
     static final int SPEED = 0x40;
     static final int POSITION = 0x42;
     static final int VEHICLE_CLASS = 0x49;
-    static final int TYPE = 0x4f;
     static final int EDGES = 0x54;
     static final int SET_EDGES = 0x57;
     static final int ROUTE_INDEX = 0x69;
-    static final int CHOOSE_LANES = 0x6a;
     static final int DEPARTED = 0x74;
     static final int ARRIVED = 0x7a;
     static final int ADD = 0x85;
     static final int PENDING = 0x94;
-    static final int SAVE_STATE = 0x95;
 
     private static final int POSITION_2D = 0x01;
     private static final int INTEGER = 0x09;
@@ -143,6 +142,9 @@ final class TraciClient {
             out.writeDouble(0);
             return;
         }
+        if (command == CLOSE) {
+            return;
+        }
         out.writeByte(command.variable);
         writeText(out, command.id);
         if (command.value != null) {
@@ -155,6 +157,10 @@ final class TraciClient {
             case Integer number -> {
                 out.writeByte(INTEGER);
                 out.writeInt(number);
+            }
+            case Double number -> {
+                out.writeByte(DOUBLE);
+                out.writeDouble(number);
             }
             case String[] texts -> {
                 out.writeByte(STRING_LIST);

@@ -1,135 +1,114 @@
 package org.chancery.demo.town;
 
-import static org.chancery.demo.town.SumoNetwork.xml;
-
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.chancery.demo.town.TraciClient.Command;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.chancery.demo.town.TraciClient.Domain;
+import org.chancery.features.city.importer.RoadNetwork;
+import org.chancery.features.city.planning.Diversion;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.PlanCommand;
 import org.chancery.features.city.twin.TrafficControl;
-import org.chancery.features.city.twin.TrafficForecastService.Plan;
 
-/** The controllable traffic devices, with the commands that set and read their state in SUMO. Immutable. */
+/** The signal controllers and signs of one SUMO process. Not thread-safe. */
 final class TrafficControls {
 
-    private static final String PEAK_PROGRAMME = "chancery-peak";
-
-    /** @param key the SUMO id of a signal, or of the point of interest that holds another device's state */
-    private record Device(CityEntity entity, TrafficControl control, String key) {
-
-        boolean isSignal() {
-            return control.equals(TrafficControl.SIGNAL);
-        }
-    }
+    private static final int STATIC = 0;
+    private static final int ACTUATED = 3;
 
     private final TrafficLayout layout;
-    private final Map<String, Device> all = new LinkedHashMap<>();
+    private final SumoLauncher.Session sumo;
+    private final Map<String, CityEntity> devices = new HashMap<>();
 
-    TrafficControls(TrafficLayout layout) {
+    /** SUMO's id of each signal. */
+    private final Map<String, String> signalKeys = new HashMap<>();
+
+    private final Map<String, String> settings = new HashMap<>();
+    private final SortedMap<String, Diversion> diversions = new TreeMap<>();
+    private int loadedProgrammes;
+
+    TrafficControls(TrafficLayout layout, SumoLauncher.Session sumo) {
         this.layout = layout;
-        layout.network
-                .programmes()
-                .keySet()
-                .forEach(key -> layout.signal(key)
-                        .ifPresent(signal -> all.put(signal.id(), new Device(signal, TrafficControl.SIGNAL, key))));
-        for (TrafficControl control : List.of(TrafficControl.SIGN, TrafficControl.BUS_LINE)) {
-            layout.ofType(control.type())
-                    .forEach(device -> all.put(device.id(), new Device(device, control, "chancery-" + all.size())));
+        this.sumo = sumo;
+        layout.network.programmes().keySet().forEach(key -> layout.signal(key).ifPresent(signal -> {
+            devices.put(signal.id(), signal);
+            signalKeys.put(signal.id(), key);
+        }));
+        List.of(CityVocabulary.SIGN, CityVocabulary.BUS_LINE)
+                .forEach(type -> layout.ofType(type).forEach(device -> devices.put(device.id(), device)));
+    }
+
+    /** Returns a device's setting by its attribute; empty if the device is unknown. */
+    Map<String, Object> read(String device) {
+        return Optional.ofNullable(devices.get(device))
+                .flatMap(TrafficControl::of)
+                .map(control ->
+                        Map.<String, Object>of(control.attribute(), settings.getOrDefault(device, control.normalValue())))
+                .orElse(Map.of());
+    }
+
+    /** Returns the diversions that are shown. */
+    List<Diversion> diversions() {
+        return List.copyOf(diversions.values());
+    }
+
+    /** @return whether the device supports the value */
+    boolean set(String id, String value) {
+        CityEntity device = devices.get(id);
+        if (device == null) {
+            return false;
         }
-    }
-
-    /** Returns the elements for an additional file. SUMO starts with the programmes loaded last, so apply the defaults. */
-    Stream<String> definitions() {
-        return all.values().stream()
-                .map(device ->
-                        device.isSignal() ? peakProgramme(device.key) : xml("<poi id='%s' x='0' y='0'/>", device.key));
-    }
-
-    private String peakProgramme(String signal) {
-        return xml(
-                "<tlLogic id='%s' type='static' programID='%s' offset='%.2f'>%s</tlLogic>",
-                signal,
-                PEAK_PROGRAMME,
-                layout.network.programmes().get(signal).offset(),
-                layout.peakPhases(signal).stream()
-                        .map(phase -> xml("<phase duration='%.2f' state='%s'/>", phase.seconds(), phase.state()))
-                        .collect(Collectors.joining()));
-    }
-
-    List<String> devices() {
-        return List.copyOf(all.keySet());
-    }
-
-    Optional<TrafficControl> find(String device) {
-        return Optional.ofNullable(all.get(device)).map(Device::control);
-    }
-
-    /** Returns the normal setting of every device. */
-    Map<String, String> defaults() {
-        return settings(device -> true, Plan.NONE);
-    }
-
-    /** Returns the settings of a corridor's devices under a plan, by device. */
-    Map<String, String> settingsFor(String corridor, Plan plan) {
-        return settings(
-                device -> device.entity.links(CityVocabulary.ON_CORRIDOR).contains(corridor), plan);
-    }
-
-    private Map<String, String> settings(Predicate<Device> filter, Plan plan) {
-        Map<String, String> settings = new LinkedHashMap<>();
-        all.values().stream()
-                .filter(filter)
-                .forEach(device -> settings.put(device.entity.id(), device.control.valueFor(plan)));
-        return settings;
-    }
-
-    /** Returns the diversion that a device shows with this setting; empty if there is none. */
-    List<String> diversion(String device, String value) {
-        return value.equals(TrafficControl.SIGN.activeValue()) ? layout.diversion(all.get(device).entity) : List.of();
-    }
-
-    /** Returns the commands for a setting. Without priority, a bus line's priority lanes are emergency lanes. */
-    List<Command> toCommands(String id, String value) {
-        Device device = all.get(id);
-        boolean active = value.equals(device.control.activeValue());
-        if (device.isSignal()) {
-            return List.of(Domain.SIGNAL.set(
-                    TraciClient.SWITCH_PROGRAMME,
-                    device.key,
-                    active
-                            ? PEAK_PROGRAMME
-                            : layout.network.programmes().get(device.key).name()));
+        if (value.equals(TrafficControl.of(device).orElseThrow().normalValue())) {
+            diversions.remove(id);
+            if (settings.remove(id) != null && signalKeys.containsKey(id)) {
+                String key = signalKeys.get(id);
+                String normal = layout.network.programmes().get(key).name();
+                sumo.send(List.of(Domain.SIGNAL.set(TraciClient.SWITCH_PROGRAMME, key, normal)));
+            }
+            return true;
         }
-        List<Command> commands = new ArrayList<>(List.of(Domain.POINT.set(TraciClient.TYPE, device.key, value)));
-        if (device.entity.value(CityVocabulary.PRIORITY_LANES).orElse("") instanceof List<?> lanes) {
-            String[] allowed = {active ? "bus" : "emergency"};
-            lanes.forEach(lane -> commands.add(Domain.LANE.set(TraciClient.ALLOWED, String.valueOf(lane), allowed)));
+        String setting = PlanCommand.parse(value).map(PlanCommand::setting).orElse("");
+        boolean applied = signalKeys.containsKey(id) ? loadTimings(signalKeys.get(id), setting) : divert(device, setting);
+        if (applied) {
+            settings.put(id, value);
         }
-        return commands;
+        return applied;
     }
 
-    /** Reads the actual settings from SUMO, by device. */
-    Map<String, String> read(SumoLauncher.Session sumo, List<String> devices) {
-        TraciClient.Values results = sumo.send(devices.stream()
-                .map(all::get)
-                .map(device -> device.isSignal()
-                        ? Domain.SIGNAL.get(TraciClient.PROGRAMME, device.key)
-                        : Domain.POINT.get(TraciClient.TYPE, device.key))
-                .toList());
-        Map<String, String> actual = new LinkedHashMap<>();
-        for (String device : devices) {
-            TrafficControl control = all.get(device).control;
-            boolean active = List.of(PEAK_PROGRAMME, control.activeValue()).contains(results.nextString());
-            actual.put(device, active ? control.activeValue() : control.defaultValue());
+    private boolean divert(CityEntity sign, String setting) {
+        List<String> edges = layout.network.findCarRoute(sign.links(CityVocabulary.DIVERSION));
+        boolean possible = setting.equals(PlanCommand.DIVERT) && !edges.isEmpty();
+        if (possible) {
+            diversions.put(sign.id(), new Diversion(sign.id(), edges));
         }
-        return actual;
+        return possible;
+    }
+
+    /** Gives the signal's own phases new durations, and continues with the phase that it is showing. */
+    private boolean loadTimings(String signal, String timings) {
+        List<RoadNetwork.Phase> own = layout.network.programmes().get(signal).phases();
+        String[] durations = timings.split(" ");
+        if (durations.length != own.size() || !timings.matches("[1-9]\\d{0,2}([ -][1-9]\\d{0,2})*")) {
+            return false;
+        }
+        List<Object> phases = new ArrayList<>();
+        for (int i = 0; i < durations.length; i++) {
+            String[] bounds = durations[i].split("-");
+            double min = Double.parseDouble(bounds[0]);
+            double max = Math.max(min, Double.parseDouble(bounds[bounds.length - 1]));
+            phases.add(List.of(Math.clamp(own.get(i).seconds(), min, max), own.get(i).state(), min, max, List.of(), ""));
+        }
+        int current = (int) sumo.send(List.of(Domain.SIGNAL.get(TraciClient.CURRENT_PHASE, signal))).nextNumber();
+        List<Object> logic = List.of(
+                "plan-" + ++loadedProgrammes, timings.contains("-") ? ACTUATED : STATIC, current, phases, List.of());
+        sumo.send(List.of(
+                Domain.SIGNAL.set(TraciClient.LOAD_PROGRAMME, signal, logic),
+                Domain.SIGNAL.set(TraciClient.SET_PHASE, signal, current)));
+        return true;
     }
 }

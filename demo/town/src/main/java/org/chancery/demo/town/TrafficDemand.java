@@ -1,5 +1,6 @@
 package org.chancery.demo.town;
 
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -42,14 +43,13 @@ record TrafficDemand(long departureSeed, double peakFlow) implements TripSource 
         return new TrafficDemand(random.nextLong(), (congested ? 2250 : 1400) * random.nextDouble(0.96, 1.04));
     }
 
-    /** Returns the same volume with different trips, since a forecast knows only the demand level. */
     @Override
-    public TrafficDemand forForecast() {
-        return new TrafficDemand(~departureSeed, peakFlow);
+    public int warmUpSeconds() {
+        return WARM_UP_SECONDS;
     }
 
     @Override
-    public List<Departure> step(SumoLauncher.Session sumo, int second, Set<String> active) {
+    public List<Departure> step(SumoLauncher.Session sumo, int second, Map<String, Departure> active) {
         List<Command> commands = new ArrayList<>();
         SplittableRandom random = new SplittableRandom(departureSeed + second).split();
         List<Departure> departures = new ArrayList<>();
@@ -86,7 +86,7 @@ record TrafficDemand(long departureSeed, double peakFlow) implements TripSource 
     /** Returns the junction at which a trip enters the town. */
     static RoadJunction origin(Departure trip) {
         return VehicleRoute.ORIGINS.stream()
-                .filter(road -> road.name().equals(trip.planned().getFirst()))
+                .filter(road -> road.name().equals(trip.route().getFirst()))
                 .findFirst()
                 .orElseThrow()
                 .from();

@@ -1,5 +1,8 @@
 package org.chancery.demo.town;
 
+import org.chancery.features.city.planning.Turn;
+import org.chancery.features.city.importer.RoadNetwork;
+import java.util.stream.Collectors;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -114,7 +117,7 @@ final class TrafficDetector {
         }
         for (String vehicle : present) {
             Departure trip = run.departure(vehicle);
-            boolean startsHere = trip.planned().getFirst().equals(road.key());
+            boolean startsHere = trip.route().getFirst().equals(road.key());
             enteredAt.putIfAbsent(vehicle, startsHere ? trip.second() + SAMPLE_SECONDS / 2 : run.second());
         }
         samples.add(new Sample(occupancy, present.size(), speeds, halting, exited, seconds));
@@ -124,10 +127,22 @@ final class TrafficDetector {
     }
 
     /**
-     * Returns the current values. Only a road's main detector reports travel time, and only if a vehicle has exited.
+     * Returns the current values. Only a road's main detector reports turns and travel time, the latter only if a vehicle has exited.
      */
-    Map<String, Object> reading() {
+    Map<String, Object> reading(SumoRun run) {
         Map<String, Object> values = new LinkedHashMap<>();
+        if (rank == 0 && !road.turns().isEmpty()) {
+            values.put(
+                    CityVocabulary.TURNS,
+                    road.turns().stream()
+                            .map(RoadNetwork.Turn::to)
+                            .distinct()
+                            .map(exit -> exit + "=" + run.takeCount(new Turn(road.key(), exit)))
+                            .collect(Collectors.joining(" ")));
+        }
+        if (samples.isEmpty()) {
+            return values;
+        }
         double vehicles = sum(Sample::vehicles);
         double exited = sum(Sample::exited);
         values.put(CityVocabulary.OCCUPANCY, SensorNoise.round(sum(Sample::occupancy) / samples.size(), 1));

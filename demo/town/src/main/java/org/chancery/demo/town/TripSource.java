@@ -1,5 +1,6 @@
 package org.chancery.demo.town;
 
+import java.util.Map;
 import java.util.List;
 import java.util.Set;
 
@@ -12,11 +13,11 @@ sealed interface TripSource permits TrafficDemand, ScenarioTrips {
     /**
      * Advances SUMO by one second.
      *
-     * @param active the vehicles of earlier departures that have not arrived
-     * @return the departures that were due in this second
+     * @param active the earlier departures that have not arrived, by vehicle
+     * @return the departures that were due in this second, and those whose route has been fixed in it
      */
-    List<Departure> step(SumoLauncher.Session sumo, int second, Set<String> active);
+    List<Departure> step(SumoLauncher.Session sumo, int second, Map<String, Departure> active);
 
-    /** Returns the demand that a forecast assumes. */
-    TripSource forForecast();
+    /** Returns the seconds that are simulated before the first report. */
+    int warmUpSeconds();
 }

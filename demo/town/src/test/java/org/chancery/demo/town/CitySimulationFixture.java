@@ -14,7 +14,6 @@ import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TrafficControl;
-import org.chancery.features.city.twin.TrafficForecastService.Plan;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.quality.ReadingQualityAssessor;
 
@@ -71,14 +70,6 @@ final class CitySimulationFixture implements AutoCloseable {
             reports.addAll(stepAfter(Duration.ofSeconds(1)));
         }
         return reports;
-    }
-
-    void apply(Plan plan) {
-        simulation.entities().stream()
-                .filter(device -> !device.links(CityVocabulary.ON_CORRIDOR).isEmpty())
-                .forEach(device -> TrafficControl.of(device)
-                        .ifPresent(control ->
-                                simulation.applyCommand(device.id(), control.attribute(), control.valueFor(plan))));
     }
 
     Report lastReport(String device) {

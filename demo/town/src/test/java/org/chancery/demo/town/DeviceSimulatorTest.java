@@ -14,7 +14,7 @@ import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
-import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.ReadingSource;
 import org.junit.jupiter.api.Test;
 
 /** Tests the simulation without SUMO: recorded traffic and everything that does not depend on it. */
@@ -34,7 +34,7 @@ class DeviceSimulatorTest {
         Map<String, Long> reports =
                 fixture.runSeconds(600).stream().collect(Collectors.groupingBy(Report::device, Collectors.counting()));
 
-        assertThat(fixture.simulation.source()).isEqualTo(TrafficForecastService.Source.RECORDING);
+        assertThat(fixture.simulation.source()).isEqualTo(ReadingSource.RECORDING);
         assertThat(reports)
                 .isEqualTo(fixture.simulation.entities().stream()
                         .filter(CityGenerator::isDevice)

@@ -1,5 +1,8 @@
 package org.chancery.demo.town;
 
+import org.chancery.features.city.twin.PlanCommand;
+import org.chancery.features.city.planning.TripStatistics;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,11 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.chancery.demo.town.SimulatedCity.TripType;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
-import org.chancery.features.city.twin.TrafficForecastService.Outcome;
-import org.chancery.features.city.twin.TrafficForecastService.Plan;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -30,8 +30,16 @@ class SumoTrafficTest {
     private static final String OTHER_SIGNAL = CityVocabulary.id(CityVocabulary.SIGNAL, "C3");
     private static final String SIGN = CityVocabulary.id(CityVocabulary.SIGN, "A3B3");
 
+    private static final String TIMINGS = command("10-20 3 30-60 3");
+    private static final String DIVERT = command(PlanCommand.DIVERT);
+
     @TempDir
     Path directory;
+
+    /** Returns a command that expires after five minutes. */
+    private static String command(String setting) {
+        return PlanCommand.of("3fa9c1d2", CitySimulationFixture.MORNING.plusSeconds(300), setting).toValue();
+    }
 
     private static Map<String, Map<String, Object>> byDevice(List<Report> reports) {
         return reports.stream().collect(Collectors.toMap(Report::device, Report::values));
@@ -54,54 +62,40 @@ class SumoTrafficTest {
                     .containsEntry(StreetGenerator.BUS_LINE, Map.of(CityVocabulary.SERVICE, "normal"));
             fixture.simulation.inject(new FaultInjection.Rejecting(OTHER_SIGNAL));
 
-            assertThat(fixture.simulation.applyCommand(OTHER_SIGNAL, CityVocabulary.PROGRAMME, "peak"))
+            assertThat(fixture.simulation.applyCommand(OTHER_SIGNAL, CityVocabulary.PROGRAMME, TIMINGS))
                     .contains("refused");
-            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "off"))
+            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, command("20 3")))
                     .contains("unsupported");
-            fixture.apply(Plan.C);
+            fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, TIMINGS);
+            fixture.simulation.applyCommand(SIGN, CityVocabulary.MESSAGE, DIVERT);
 
             assertThat(byDevice(fixture.runSeconds(1)))
-                    .containsEntry(SIGNAL, Map.of(CityVocabulary.PROGRAMME, "peak"))
+                    .containsEntry(SIGNAL, Map.of(CityVocabulary.PROGRAMME, TIMINGS))
                     .containsEntry(OTHER_SIGNAL, Map.of(CityVocabulary.PROGRAMME, "normal"))
-                    .containsEntry(SIGN, Map.of(CityVocabulary.MESSAGE, "divert"))
-                    .containsEntry(StreetGenerator.BUS_LINE, Map.of(CityVocabulary.SERVICE, "priority"));
+                    .containsEntry(SIGN, Map.of(CityVocabulary.MESSAGE, DIVERT));
+
+            fixture.runSeconds(297);
+            assertThat(byDevice(fixture.runSeconds(1)))
+                    .as("when the plan expires")
+                    .containsEntry(SIGNAL, Map.of(CityVocabulary.PROGRAMME, "normal"))
+                    .containsEntry(SIGN, Map.of(CityVocabulary.MESSAGE, "blank"));
         }
     }
 
     @Test
-    void busesThatAreInTheKerbLaneWhenItClosesStillArrive() {
-        try (CitySimulationFixture fixture = CitySimulationFixture.simulated(directory, 1, false)) {
+    void driversFollowASignAndTheDetectorCountsTheirTurn() {
+        assertThat(countRightTurns(DIVERT)).isGreaterThan(countRightTurns("blank") + 5);
+    }
+
+    private int countRightTurns(String message) {
+        try (CitySimulationFixture fixture = CitySimulationFixture.simulated(directory, 1, true)) {
             fixture.runSeconds(1);
-            fixture.apply(Plan.B);
-            fixture.runSeconds(360);
-            fixture.apply(Plan.NONE);
-            fixture.runSeconds(300);
-
-            assertThat(fixture.simulation.trips(SyntheticCity.CORRIDOR))
-                    .filteredOn(
-                            it -> it.type() == TripType.BUS && it.departure().toSeconds() <= 300)
-                    .hasSize(6)
-                    .allMatch(it -> it.finished());
-        }
-    }
-
-    @Test
-    void forecastReportsThePlansApartAndLeavesTheTownAsItWas() {
-        try (CitySimulationFixture forecasting = CitySimulationFixture.simulated(directory.resolve("asked"), 2, true);
-                CitySimulationFixture control = CitySimulationFixture.simulated(directory.resolve("twin"), 2, true)) {
-            forecasting.runSeconds(420);
-            control.runSeconds(420);
-            Set<ProcessHandle> before = simulators();
-
-            List<Outcome> outcomes = forecasting.simulation.compare(SyntheticCity.CORRIDOR, Duration.ofMinutes(5));
-
-            assertThat(outcomes).extracting(Outcome::plan).containsExactly(Plan.values());
-            assertThat(outcomes.get(1).corridor())
-                    .isLessThan(0.95 * outcomes.get(0).corridor());
-            assertThat(outcomes.get(2).bus()).isLessThan(outcomes.get(1).bus());
-            assertThat(outcomes.get(3).corridor()).isNotEqualTo(outcomes.get(2).corridor());
-            assertThat(simulators()).isEqualTo(before);
-            assertThat(forecasting.runSeconds(90)).isEqualTo(control.runSeconds(90));
+            fixture.simulation.applyCommand(SIGN, CityVocabulary.MESSAGE, message);
+            return fixture.runSeconds(290).stream()
+                    .filter(report -> report.device().equals(CityVocabulary.id(CityVocabulary.DETECTOR, "A3B3")))
+                    .map(report -> (String) report.values().get(CityVocabulary.TURNS))
+                    .mapToInt(turns -> Integer.parseInt(turns.replaceAll(".*B3B2=(\\d+).*", "$1")))
+                    .sum();
         }
     }
 
@@ -115,10 +109,8 @@ class SumoTrafficTest {
                 own.onExit().join();
             });
 
-            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "peak"))
+            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, TIMINGS))
                     .contains("offline");
-            assertThat(fixture.simulation.compare(SyntheticCity.CORRIDOR, Duration.ofMinutes(1)))
-                    .isEmpty();
             assertThatThrownBy(() -> fixture.runSeconds(1))
                     .isInstanceOf(UncheckedIOException.class)
                     .hasMessageContaining("SUMO has failed");

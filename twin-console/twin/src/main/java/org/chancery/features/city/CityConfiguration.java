@@ -1,5 +1,7 @@
 package org.chancery.features.city;
 
+import org.chancery.features.city.planning.TrafficForecaster;
+import org.chancery.features.city.traffic.TrafficForecastService;
 import java.time.Clock;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.privacy.ErasureFormatter;
@@ -34,6 +36,8 @@ class CityConfiguration {
     TwinNode twin(
             CityProperties city,
             BrokerProperties broker,
+            TrafficModelProperties traffic,
+            ObjectProvider<TrafficForecaster.Factory> forecasters,
             DateTimeFormats time,
             DataDirectory dataDirectory,
             Engine engine,
@@ -51,11 +55,17 @@ class CityConfiguration {
                         city.notifyHosts(),
                         person -> accounts.findByPersonId(person).map(UserAccount::actor)))
                 .withRetention(city.retention())
+                .withTrafficModel(traffic.toModel())
                 .withZone(time.zone());
         if (city.simulated()) {
             config = config.withSimulation(simulator.getObject());
         }
-        return TwinNode.start(config, engine);
+        return TwinNode.start(config, engine, forecasters.getIfAvailable(() -> TrafficForecaster.SUMO));
+    }
+
+    @Bean(destroyMethod = "")
+    TrafficForecastService trafficForecasts(TwinNode twin) {
+        return twin.forecasts();
     }
 
     @Bean

@@ -45,7 +45,7 @@ export class CityMap {
         version: 8,
         light: { anchor: 'map', position: [1.3, 210, 35], intensity: 0.18 },
         transition: { duration: 0 },
-        sources: { base: source, labels: source, buildings: source, layer: source, moving: source, chosen: source, ...tileSource(tiles) },
+        sources: { base: source, labels: source, buildings: source, layer: source, moving: source, chosen: source, forecast: source, ...tileSource(tiles) },
         layers: layers(stage, flat, tiles),
       },
       ...(flat ? FLAT : TILTED),
@@ -233,6 +233,21 @@ export class CityMap {
     if (this.byPointer) this.moved = true;
     else if (geometry || before) this.#frame(Boolean(before));
     this.byPointer = false;
+  }
+
+  /** Shows the roads that a forecast changes instead of the present traffic, and frames them when they first appear. */
+  forecast(roads) {
+    const drawn = JSON.stringify(roads);
+    if (drawn === this.forecastDrawn) return;
+    const shown = roads.features.length > 0;
+    if (!shown && !this.forecastDrawn) return;
+    this.map.getSource('forecast').setData(roads);
+    for (const id of ['lines', 'hatches']) this.map.setLayoutProperty(id, 'visibility', shown ? 'none' : 'visible');
+    if (shown && !this.forecastDrawn) {
+      this.moved = true;
+      this.#fit(roads.features.flatMap(({ geometry }) => positions(geometry)), true);
+    }
+    this.forecastDrawn = shown ? drawn : undefined;
   }
 
   whole() {

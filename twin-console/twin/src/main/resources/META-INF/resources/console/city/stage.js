@@ -11,7 +11,7 @@ const OSM_COPYRIGHT = 'https://www.openstreetmap.org/copyright';
 class CityStage extends HTMLElement {
   #told = {};
 
-  /** @param news the changed properties: words, tiles, layer, at, flat, wall, hidden, pins, key, geometry, survey */
+  /** @param news the changed properties: words, tiles, layer, at, flat, wall, hidden, pins, key, geometry, forecast, survey */
   tell(news) {
     Object.assign(this.#told, news);
     if (!this.isConnected) return;
@@ -155,10 +155,11 @@ class CityStage extends HTMLElement {
   }
 
   #mark() {
-    const { flat, pins, key, geometry } = this.#told;
+    const { flat, pins, key, geometry, forecast } = this.#told;
     this.city.tilt(flat);
     this.city.pin(pins);
     this.city.mark(key, geometry.type ? geometry : undefined);
+    this.city.forecast(forecast);
   }
 
   #point(feature, point) {

@@ -14,6 +14,7 @@ const GRADE = ['coalesce', ['feature-state', 'grade'], USUAL];
 const graded = (first, second, third, fourth, doubted, silent, plain) =>
   ['match', GRADE, '0', first, '1', second, '2', third, '3', fourth, '4', doubted, '5', silent, plain];
 const is = (type) => ['==', ['get', 'type'], type];
+const trend = (name) => ['==', ['get', 'trend'], name];
 const shaped = (shape) => ['==', ['geometry-type'], shape];
 
 /** Pixels at the zoom where a district fills a laptop screen; they scale more slowly than the streets. */
@@ -120,6 +121,10 @@ function vectorLayers(c, flat) {
       'line-offset': sized(graded(2.6, 2.6, 2.6, 4.2, 2.6, 2.6, 2.6)),
       'line-dasharray': [1.5, 2],
     }),
+    layer('forecast-obstructed', 'line', 'forecast', trend('obstructed'), { 'line-color': c.ink, 'line-width': sized(14), 'line-offset': sized(5), 'line-dasharray': [0.4, 0.4] }),
+    layer('forecast-unsure', 'line', 'forecast', trend('unsure'), { 'line-color': none, 'line-width': sized(5), 'line-offset': sized(4), 'line-dasharray': [1.5, 1] }),
+    layer('forecast-faster', 'line', 'forecast', trend('faster'), { 'line-color': c.blue, 'line-width': sized(5), 'line-offset': sized(4) }),
+    layer('forecast-slower', 'line', 'forecast', trend('slower'), { 'line-color': c['grade-3'], 'line-width': sized(9), 'line-offset': sized(5) }),
     label('place-names', ['all', shaped('Point'), ['!', is('District')]], 13, { 'text-max-width': 7, 'text-padding': 6 }),
     label('street-names', ['all', shaped('LineString'), ['any', ['!', ['get', 'minor']], ['>=', ['zoom'], 16]]], 14, {
       'symbol-placement': 'line',
@@ -128,6 +133,7 @@ function vectorLayers(c, flat) {
       'text-offset': [0, 1], // on the right of the road, so that its traffic stays visible
     }),
     label('district-names', is('District'), 0, { 'text-size': 14 * scale(), 'text-letter-spacing': 0.06 }),
+    { ...label('forecast-labels', shaped('LineString'), 0, { 'text-field': ['get', 'label'], 'symbol-placement': 'line-center', 'text-offset': [0, 1.2] }), source: 'forecast' },
     layer('households', 'circle', 'layer', ['all', shaped('Point'), ['has', 'personal']], { 'circle-color': none, 'circle-radius': sized(1.5) }),
     layer('points', 'circle', 'layer', ['all', shaped('Point'), ['!', ['has', 'personal']]], {
       'circle-color': graded(c['grade-0'], c['grade-1'], c['grade-2'], c['grade-3'], c.paper, c.paper, none),

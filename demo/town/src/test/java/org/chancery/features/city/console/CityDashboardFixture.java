@@ -156,4 +156,14 @@ abstract class CityDashboardFixture {
                 .orElseThrow()
                 .value;
     }
+
+    /** Asks what closing a road of the corridor would do now, and waits for the answer. */
+    static void forecastClosure(Page page) {
+        navigateInApp(page, "city?entity=urn:ngsi-ld:Road:B3C3");
+        page.locator("#city-act-what-if").press("Enter");
+        page.locator("#city-obstruction").selectOption("closed");
+        page.locator("#city-period-days").selectOption("now");
+        page.locator("#city-confirm").press("Enter");
+        page.locator("#city-forecast .city-trend").first().waitFor();
+    }
 }

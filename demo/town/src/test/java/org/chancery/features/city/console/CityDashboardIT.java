@@ -36,7 +36,7 @@ import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
-import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.ReadingSource;
 import org.chancery.ledger.Sha256;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +60,7 @@ class CityDashboardIT extends CityDashboardFixture {
         step(this::silenceLiveAlertAndViewPast);
         step(this::checkGeoJsonLayersAndAccess);
         step(this::handleHouseholdAlertAndCheckAccessLog);
-        step(this::comparePlansAndOpenCaseInLiveView);
+        step(this::forecastTrafficAndOpenCaseInLiveView);
         step(this::checkRegisteredCompanyAppearsAtAddress);
         step(this::checkWallModeRenewsLogin);
         step(this::reachReadingProofByKeyboardWithoutWebGl);
@@ -151,9 +151,9 @@ class CityDashboardIT extends CityDashboardFixture {
         assertThat(page.locator(".city-warnings")).containsText("限流");
         StagedCityFixture.QUEUED_MESSAGES.set(0);
 
-        StagedCityFixture.SOURCE.set(TrafficForecastService.Source.RECORDING);
+        StagedCityFixture.SOURCE.set(ReadingSource.RECORDING);
         assertThat(page.locator(".city-source")).containsText("回放录制数据");
-        StagedCityFixture.SOURCE.set(TrafficForecastService.Source.SIMULATION);
+        StagedCityFixture.SOURCE.set(ReadingSource.SIMULATION);
 
         String pitch = "document.querySelector('city-stage').city.map.getPitch()";
         assertThat(page.evaluate(pitch + " > 30")).isEqualTo(true);
@@ -238,13 +238,32 @@ class CityDashboardIT extends CityDashboardFixture {
                 page, () -> page.locator("#city-confirm").press("Enter"), page.locator(".city-acts .notice-done"));
     }
 
-    private void comparePlansAndOpenCaseInLiveView() {
-        Page page = openOperatorPage("city?entity=" + SyntheticCity.CORRIDOR);
-        page.locator("#city-compare").press("Enter");
-        assertThat(page.locator("#city-what-if [role=status]"))
-                .containsText("B: also buses, 375 s a trip against 750 s");
-        assertThat(page.locator("#city-what-if a.case-number"))
-                .hasText(jam.caseNumber().orElseThrow());
+    private void forecastTrafficAndOpenCaseInLiveView() {
+        city.reportTurns();
+        Page page = openOperatorPage("city?entity=urn:ngsi-ld:Road:B3C3");
+        page.locator("#city-act-what-if").press("Enter");
+        page.locator("#city-obstruction").selectOption("closed");
+        page.locator("#city-period-days").selectOption("weekends");
+        page.locator("#city-period-from").selectOption("07:00");
+        page.locator("#city-period-hours").selectOption("2");
+        page.locator("#city-confirm").press("Enter");
+        assertThat(page.locator("#city-forecast [role=status]")).containsText("no complete turning counts");
+
+        forecastClosure(page);
+        assertThat(page.locator("#city-forecast"))
+                .containsText(Pattern.compile("Trips take longer: .31.0% .from .22% to .45%.*40 trips have no other route"));
+
+        navigateInApp(page, "city?entity=urn:ngsi-ld:Signal:D3");
+        page.locator("#city-act-plan").press("Enter");
+        page.locator("#city-period-days").selectOption("now");
+        page.locator("#city-reason").fill("The queue reaches the school");
+        page.locator("#city-confirm").press("Enter");
+        page.locator(".city-panel [data-case]").filter(new Locator.FilterOptions().setHasText("Approve")).press("Enter");
+        page.locator(".city-panel a.primary").press("Enter");
+        page.getByText("Compare the plans on the map").press("Enter");
+        assertThat(page.locator("#city-forecast")).containsText(Pattern.compile("Trips get shorter: −18.2%.*Recommended"));
+        page.getByText("Fixed greens with a 10% reserve").press("Enter");
+        assertThat(page.locator("#city-forecast [role=status]")).containsText("It is not clear");
 
         String lamp = city.ofType(CityVocabulary.LAMP).findFirst().orElseThrow().id();
         navigateInApp(page, "city?entity=" + lamp);

@@ -102,10 +102,8 @@ class CityScreenshotsIT extends CityDashboardFixture {
         city.report(0, 1);
         page.locator("#city-proof").waitFor();
         screenshot(page, language + "-proof");
-        navigateInApp(page, "city?entity=" + SyntheticCity.CORRIDOR);
-        page.locator("#city-compare").click();
-        page.locator("#city-what-if svg").waitFor();
-        page.locator("#city-what-if").evaluate("part => part.scrollIntoView()");
+        city.reportTurns();
+        forecastClosure(page);
         screenshot(page, language + "-what-if");
         navigateInApp(page, "city?layer=energy&at=" + calm);
         page.locator(".city-board[data-past]").waitFor();

@@ -1,5 +1,9 @@
 package org.chancery.features.city.console;
 
+import org.chancery.features.city.twin.CannedForecaster;
+import org.chancery.features.city.planning.TrafficForecaster;
+import org.chancery.features.city.TrafficModelProperties;
+import java.nio.file.Path;
 import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.InvocationTargetException;
@@ -32,7 +36,7 @@ import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.IngestService;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
-import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.ReadingSource;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.node.TwinNode;
@@ -57,8 +61,8 @@ final class StagedCityFixture {
     /** The number of queued messages; the capacity is 1,000. */
     static final AtomicLong QUEUED_MESSAGES = new AtomicLong();
 
-    static final AtomicReference<TrafficForecastService.Source> SOURCE =
-            new AtomicReference<>(TrafficForecastService.Source.SIMULATION);
+    static final AtomicReference<ReadingSource> SOURCE =
+            new AtomicReference<>(ReadingSource.SIMULATION);
 
     private List<CityEntity> entities;
     private final ConsoleFixture console;
@@ -76,13 +80,25 @@ final class StagedCityFixture {
         }
 
         @Bean
+        TrafficForecaster.Factory forecasters() {
+            return CannedForecaster::new;
+        }
+
+        @Bean
+        @Primary
+        TrafficModelProperties trafficModel() {
+            Path file = CannedForecaster.writeModel(Path.of("target", "staged-city")).orElseThrow().files().getFirst();
+            return new TrafficModelProperties(List.of(file.toString()), true);
+        }
+
+        @Bean
         @Primary
         DigitalTwin staged(TwinNode real) {
             return (DigitalTwin) Proxy.newProxyInstance(
                     DigitalTwin.class.getClassLoader(), new Class<?>[] {DigitalTwin.class}, (twin, method, given) -> {
                         try {
                             return switch (method.getName()) {
-                                case "forecasts" -> new FakeForecastService();
+                                case "source" -> SOURCE.get();
                                 case "ingestStatus" ->
                                     new IngestService.Status(
                                             URI.create("ssl://localhost"), true, 0, QUEUED_MESSAGES.get(), 1000, 0);
@@ -92,23 +108,6 @@ final class StagedCityFixture {
                             throw failure.getCause();
                         }
                     });
-        }
-    }
-
-    private static final class FakeForecastService implements TrafficForecastService {
-
-        @Override
-        public Source source() {
-            return SOURCE.get();
-        }
-
-        @Override
-        public List<Outcome> compare(String corridor, Duration horizon) {
-            return List.of(
-                    new Outcome(Plan.NONE, 750, 180, 690, 465),
-                    new Outcome(Plan.A, 390, 184, 410, 287),
-                    new Outcome(Plan.B, 375, 186, 320, 280),
-                    new Outcome(Plan.C, 430, 215, 335, 322));
         }
     }
 
@@ -228,6 +227,15 @@ final class StagedCityFixture {
             }
             default -> Map.of();
         };
+    }
+
+    /** Reports the last twenty minutes' turning counts. */
+    void reportTurns() {
+        Instant now = now();
+        append(IntStream.iterate(40, i -> i >= 0, i -> i - 1)
+                .mapToObj(i -> new SensorReading(
+                        CannedForecaster.COUNTER, CityVocabulary.TURNS, now.minusSeconds(30L * i), CannedForecaster.TURNS, ++sequence, ReadingQuality.TRUSTED))
+                .toList());
     }
 
     /** Reports two days of hourly high-pollution readings from a district's stations. */

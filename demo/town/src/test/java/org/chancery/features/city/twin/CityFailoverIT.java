@@ -66,6 +66,8 @@ class CityFailoverIT {
 
     private final List<Report> reported = new ArrayList<>();
     private FakeRoadsideGateway gateway;
+    private String commanded = "";
+    private boolean jammed;
     private Instant lastReport = START;
 
     @AfterEach
@@ -83,15 +85,16 @@ class CityFailoverIT {
         String unread = signals.get(1);
         gateway.dropCommandsTo(Set.copyOf(signals.subList(2, signals.size())));
 
-        for (int halfMinute = 0; halfMinute < 12; halfMinute++) {
+        for (int halfMinute = 0; halfMinute < 42; halfMinute++) { // a quarter of an hour of counts, and then the jam
             advanceClock(Duration.ofSeconds(30));
+            jammed = halfMinute >= 30;
             reportCongestion();
             await("it is acknowledged", gateway::poll);
         }
-        await("an operator is asked", () -> tokens().contains("choose"));
+        await("an operator is asked", () -> tokens().contains("approve"));
         Alert alert = alerts(anyEngine()).getFirst();
         String number = alert.caseNumber().orElseThrow();
-        choosePlanA(number);
+        approvePlan(number);
         await("two have applied it", () -> stage(done) == Stage.APPLIED && stage(unread) == Stage.APPLIED);
         await("one is confirmed, and the others are open", () -> {
             readBack(List.of(done));
@@ -118,7 +121,7 @@ class CityFailoverIT {
         gateway.dropCommandsTo(Set.of());
         await("the plan is in force", () -> {
             readBack(signals);
-            return tokens().contains("settle");
+            return tokens().contains("inForce");
         });
         await("it is acknowledged", gateway::poll);
         assertThat(switched).containsExactlyInAnyOrderElementsOf(signals);
@@ -207,13 +210,14 @@ class CityFailoverIT {
         cluster.nodes.forEach(node -> assertThat(node.engine().catchUp(TIMEOUT)).isTrue());
         gateway = new FakeRoadsideGateway(
                 cluster.nodes.stream().map(Node::endpoint).toList(), keys, clock, (signal, what, value) -> {
+                    commanded = value;
                     switched.add(signal);
                     return Optional.empty();
                 });
     }
 
-    /** Completes the task on a standby. No simulator is available here, so a user chooses the plan. */
-    private void choosePlanA(String number) {
+    /** Completes the task on a standby. */
+    private void approvePlan(String number) {
         Node leader = cluster.leader();
         Engine standby = cluster.nodes.stream()
                 .filter(node -> node != leader)
@@ -223,7 +227,7 @@ class CityFailoverIT {
         assertThat(standby.catchUp(TIMEOUT)).isTrue();
         UserTaskService tasks = standby.tasks();
         String task = tasks.inbox(OPERATOR, number).getFirst().id();
-        RETRY.complete(tasks, OPERATOR, task, Map.of("plan", "A", "choiceReason", "入口排队"));
+        RETRY.complete(tasks, OPERATOR, task, Map.of("approval", "approve", "approvalReason", "入口排队"));
     }
 
     /** Keeps the gateway, the jam and the clock running, because an election leaves locks that must expire. */
@@ -242,15 +246,15 @@ class CityFailoverIT {
 
     private void reportCongestion() {
         lastReport = clock.instant();
-        report(detectors, Map.of(CityVocabulary.OCCUPANCY, 50.0 + lastReport.getEpochSecond() % 7));
+        report(detectors, Map.of(CityVocabulary.OCCUPANCY, (jammed ? 50.0 : 5.0) + lastReport.getEpochSecond() % 7, CityVocabulary.TURNS, CannedForecaster.TURNS));
     }
 
     /** Reports the new state of the signals that have switched, if the gateway is idle. */
     private void readBack(List<String> some) {
-        List<String> peak = some.stream().filter(switched::contains).toList();
-        if (!peak.isEmpty() && gateway.poll()) {
+        List<String> planned = some.stream().filter(switched::contains).toList();
+        if (!planned.isEmpty() && gateway.poll()) {
             advanceClock(Duration.ofMillis(1));
-            report(peak, Map.of(CityVocabulary.PROGRAMME, "peak"));
+            report(planned, Map.of(CityVocabulary.PROGRAMME, commanded));
         }
     }
 

@@ -1,5 +1,7 @@
 package org.chancery.features.city.twin;
 
+import org.chancery.features.city.planning.TrafficForecaster;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -44,9 +46,10 @@ final class ClosedLoopCityFixture implements AutoCloseable {
     static final Instant START = Instant.parse("2026-12-01T00:00:00Z");
 
     /** The steps at which a traffic relief case waits for a timer or a user. */
-    private static final Set<String> WAIT_STATES = Set.of("hold", "settle", "pause", "override", "choose", "mend");
+    private static final Set<String> WAIT_STATES = Set.of("approve", "noPlan", "inForce", "mend");
 
     private static final int STEP_SECONDS = 30;
+    private static final Duration FORECAST_TIMEOUT = Duration.ofMinutes(10);
 
     final Engine engine;
     final SimulatedCity simulation;
@@ -58,6 +61,10 @@ final class ClosedLoopCityFixture implements AutoCloseable {
     private final TwinNode twin;
 
     ClosedLoopCityFixture(SimulationSetup setup, Path directory) {
+        this(setup, directory, TrafficForecaster.SUMO);
+    }
+
+    ClosedLoopCityFixture(SimulationSetup setup, Path directory, TrafficForecaster.Factory forecasters) {
         InMemoryLedger ledger = new InMemoryLedger();
         ledger.sides(new InMemorySideLedgers());
         EngineConfig config = new EngineConfig(
@@ -68,7 +75,7 @@ final class ClosedLoopCityFixture implements AutoCloseable {
                 Map.of(),
                 true);
         engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore());
-        twin = TwinNode.start(new TwinConfig(directory, clock).withSimulation(setup), engine);
+        twin = TwinNode.start(new TwinConfig(directory, clock).withSimulation(setup), engine, forecasters);
         twin.journal()
                 .subscribe(events -> events.stream()
                         .filter(DeviceCommand.class::isInstance)
@@ -91,7 +98,7 @@ final class ClosedLoopCityFixture implements AutoCloseable {
 
     /** Waits until all traffic cases are idle. Advances one second when commands need a read-back. */
     void awaitIdle() {
-        TwinAwait.untilSlow("the office has done what is due", () -> {
+        await().atMost(FORECAST_TIMEOUT).pollInSameThread().pollInterval(Duration.ofMillis(20)).until(() -> {
             List<DeviceCommand> open = commands().stream()
                     .filter(command -> !command.stage().isFinal())
                     .toList();

@@ -1,5 +1,9 @@
 package org.chancery.features.city.twin;
 
+import org.chancery.features.city.planning.TripStatistics;
+import java.io.IOException;
+import org.chancery.engine.api.Actor;
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -14,8 +18,6 @@ import java.util.function.Predicate;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.demo.town.FaultInjection;
 import org.chancery.demo.town.SimulatedCity;
-import org.chancery.demo.town.SimulatedCity.Trip;
-import org.chancery.demo.town.SimulatedCity.TripType;
 import org.chancery.demo.town.SimulationSetup;
 import org.chancery.demo.town.SyntheticCity;
 import org.chancery.engine.api.cases.CaseService;
@@ -30,9 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the unattended loop from a SUMO detector to the effect recorded in the ledger, with the bundled tables and
- * models. {@code ./chancery bench city} does the same with more seeds, on three voters and without pausing the
- * simulation for the engine.
+ * Tests the loop from a SUMO detector to a plan that shortens trips, with the bundled tables and
+ * models. {@code ./chancery bench city} does the same with more seeds, on three voters.
  */
 @Requires(Tool.SUMO)
 @Tag(Suite.INTEROP)
@@ -42,12 +43,14 @@ class ClosedLoopIT {
     private static final SimulationSetup CALM = new SimulationSetup(1, 300, false, false);
     private static final Duration HOUR = Duration.ofHours(1);
 
+    private static final Actor OPERATOR = new Actor("p-song", "city", Set.of(Actor.Role.CLERK), Set.of("city"));
+
     @TempDir
     private Path directory;
 
     @Test
-    void jamOpensACaseWhoseOrdersRelieveItAndWhoseEffectIsPublished() {
-        List<Trip> without = baselineTrips();
+    void jamOpensACaseWhosePlanFromCountsRelievesItAndExpires() throws IOException {
+        TripStatistics without = baselineTrips();
         try (ClosedLoopCityFixture city = new ClosedLoopCityFixture(CONGESTED, directory.resolve("watched"))) {
             Alert jam = runUntilJamCase(city);
             String number = jam.caseNumber().orElseThrow();
@@ -57,29 +60,23 @@ class ClosedLoopIT {
                     .extracting(AlertEvidence.Series::device)
                     .isNotEmpty()
                     .isSubsetOf(entryDetectors());
-            assertThat(city.cases("ctt").getFirst().tokens()).contains("settle");
-            assertThat(programmes(city)).containsOnly("peak");
+            assertThat(city.cases("ctt").getFirst().tokens()).as("with too few counts").containsExactly("noPlan");
+
+            approveNextPlan(city, number);
+            assertThat(city.cases("ctt").getFirst().tokens()).containsExactly("inForce");
+            assertThat(programmes(city)).allMatch(value -> PlanCommand.parse((String) value).isPresent());
 
             city.runUntil(HOUR);
-            List<Trip> with = tripsAfterStart(city.simulation);
-            assertThat(relativeChange(TripType.CORRIDOR, without, with)).isLessThanOrEqualTo(-0.30);
-            assertThat(relativeChange(TripType.CROSS, without, with)).isLessThanOrEqualTo(0.05);
+            assertThat(city.simulation.finish().changeFrom(without)).isLessThan(-5);
 
-            assertThat(city.cases("ctt")).isEmpty();
+            city.runUntil(Duration.ofMinutes(85));
+            assertThat(city.cases("ctt")).extracting(CityCase::number).doesNotContain(number);
             assertThat(programmes(city)).containsOnly("normal");
             assertThat(city.commands())
                     .extracting(DeviceCommand::caseNumber, DeviceCommand::stage)
                     .containsOnly(tuple(number, DeviceCommand.Stage.CONFIRMED));
             assertThat(completedElements(city, number))
-                    .containsSubsequence("read", "whatIf", "order", "measure", "order");
-            List<Effect> effects = city.cityCases().publishedEffects(CaseService.MAX_RESULTS);
-            assertThat(effects).extracting(Effect::caseNumber).containsExactly(number);
-            Effect effect = effects.getFirst();
-            assertThat(effect.after())
-                    .isLessThan(effect.before())
-                    .isLessThan(effect.baseline().orElseThrow());
-            assertThat(new String(city.engine.ledger().record(effect.leaf()), UTF_8))
-                    .contains("\"effectBefore\":", "\"effectAfter\":", "\"ordersHash\":\"");
+                    .containsSubsequence("forecast", "approve", "order", "takeBack", "measure", "keep");
             assertThat(ClosedLoopCityFixture.conformanceFindings(city.engine)).isEmpty();
         }
     }
@@ -120,15 +117,16 @@ class ClosedLoopIT {
     @Test
     void signalThatRejectsIsNotAppliedAndTheCaseTakesAllBack() {
         String signal = signals().getFirst();
-        try (ClosedLoopCityFixture city = new ClosedLoopCityFixture(CONGESTED, directory)) {
+        try (ClosedLoopCityFixture city = new ClosedLoopCityFixture(CONGESTED, directory, CannedForecaster::new)) {
             city.simulation.inject(new FaultInjection.Rejecting(signal));
             String number = runUntilJamCase(city).caseNumber().orElseThrow();
+            approveNextPlan(city, number);
 
             assertThat(city.commands())
                     .filteredOn(command -> command.stage() != DeviceCommand.Stage.CONFIRMED)
                     .extracting(DeviceCommand::device, DeviceCommand::stage, DeviceCommand::reason)
                     .containsOnly(tuple(signal, DeviceCommand.Stage.NOT_APPLIED, "refused"));
-            assertThat(completedElements(city, number)).containsSubsequence("whatIf", "order", "takeBack", "inspect");
+            assertThat(completedElements(city, number)).containsSubsequence("forecast", "order", "takeBack", "inspect");
             assertThat(city.cases("ctt").getFirst().tokens()).containsExactly("mend");
             assertThat(programmes(city)).containsOnly("normal");
             assertThat(city.cases("iot")).extracting(CityCase::subject).containsExactly(signal);
@@ -152,28 +150,24 @@ class ClosedLoopIT {
         return alerts.getFirst();
     }
 
-    private List<Trip> baselineTrips() {
+    private static void approveNextPlan(ClosedLoopCityFixture city, String number) {
+        city.runUntil(Duration.ofMinutes(22));
+        assertThat(city.stages).as("before the approval").isEmpty();
+        String task = city.engine.tasks().inbox(OPERATOR, number).getFirst().id();
+        assertThat(city.engine.tasks().open(OPERATOR, task).values()).containsKey("change");
+        city.engine.tasks().complete(OPERATOR, task, Map.of("approval", "approve", "approvalReason", "入口排队"));
+        city.awaitIdle();
+    }
+
+    private TripStatistics baselineTrips() throws IOException {
         ManuallySetClock clock = new ManuallySetClock(ClosedLoopCityFixture.START);
         try (SimulatedCity simulation = SimulatedCity.standalone(CONGESTED, directory.resolve("unwatched"), clock)) {
             for (int second = 1; second <= HOUR.toSeconds(); second++) {
                 clock.set(ClosedLoopCityFixture.START.plusSeconds(second));
                 simulation.step();
             }
-            return tripsAfterStart(simulation);
+            return simulation.finish();
         }
-    }
-
-    private static List<Trip> tripsAfterStart(SimulatedCity simulation) {
-        return simulation.trips(SyntheticCity.CORRIDOR).stream()
-                .filter(trip -> !trip.departure().isNegative())
-                .toList();
-    }
-
-    private static double relativeChange(TripType way, List<Trip> without, List<Trip> with) {
-        double before = Trip.meanSeconds(without, way);
-        double after = Trip.meanSeconds(with, way);
-        System.out.printf("ClosedLoopIT: %s takes %.0f s without action, %.0f s with%n", way, before, after);
-        return after / before - 1;
     }
 
     private static List<String> completedElements(ClosedLoopCityFixture city, String number) {

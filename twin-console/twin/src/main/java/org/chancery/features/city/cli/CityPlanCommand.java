@@ -1,5 +1,10 @@
 package org.chancery.features.city.cli;
 
+import org.chancery.features.city.planning.TrafficForecast;
+import org.chancery.features.city.planning.TrafficForecast.Alternative;
+import org.chancery.features.city.planning.TrafficForecaster;
+import org.chancery.features.city.planning.TrafficForecaster.Controllers;
+import org.chancery.features.city.planning.TrafficPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,9 +15,6 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.features.city.planning.PlanningException;
 import org.chancery.features.city.planning.SignalNetwork;
-import org.chancery.features.city.planning.SignalPlanner;
-import org.chancery.features.city.planning.SignalPlanner.Controllers;
-import org.chancery.features.city.planning.SignalPlanner.Forecast;
 import org.chancery.features.city.planning.SumoInstallation;
 import org.chancery.features.city.planning.TurningCounts;
 import org.chancery.terminal.CliTerminal;
@@ -56,49 +58,37 @@ final class CityPlanCommand implements Callable<Integer> {
         if (Files.exists(output) || !Files.isDirectory(output.toAbsolutePath().getParent())) {
             throw new CommandFailedException(text("city.plan.output", output));
         }
-        return switch (advise()) {
-            case SignalPlanner.NoForecast(double fit, boolean gridlocked) -> {
-                print(gridlocked ? "city.plan.gridlocked" : "city.plan.unfit", fit, SignalPlanner.MIN_FIT);
-                yield ExitCodes.NEGATIVE;
-            }
-            case SignalPlanner.Forecasts all -> report(all);
-        };
-    }
-
-    private SignalPlanner.Advice advise() throws IOException {
-        Path directory = Files.createTempDirectory("chancery-plan");
         try {
-            SumoInstallation sumo = SumoInstallation.find().orElseThrow(() -> new PlanningException("no-sumo", "sumo"));
             SignalNetwork network = SignalNetwork.read(
                     Stream.concat(Stream.of(networkFile), timings.stream()).toList());
+            TrafficForecaster forecaster = TrafficForecaster.SUMO.create(network);
             TurningCounts counts = TurningCounts.read(countsFile, network);
             terminal.err().println(text("city.plan.working"));
-            return new SignalPlanner(sumo, network)
-                    .advise(counts, actuated ? Controllers.ACTUATED : Controllers.FIXED_TIME, directory);
+            return report(forecaster.forecastPlans(
+                    counts, actuated ? Controllers.ACTUATED : Controllers.FIXED_TIME, List.of(), List.of()));
         } catch (PlanningException e) {
-            throw new CommandFailedException(text(e.messageKey(), e.detail()) + " " + text("city.plan.unsaved"));
-        } finally {
-            FileSystemUtils.deleteRecursively(directory);
+            String reason = text(e.messageKey(), e.detail());
+            if (!List.of("unfit", "gridlocked").contains(e.code())) {
+                throw new CommandFailedException(reason + " " + text("city.plan.unsaved"));
+            }
+            terminal.out().println(reason);
+            return ExitCodes.NEGATIVE;
         }
     }
 
-    private int report(SignalPlanner.Forecasts all) throws IOException {
-        print("city.plan.fit", all.fit());
-        for (Forecast forecast : all.forecasts()) {
-            print(
-                    "city.plan.forecast",
-                    forecast.plan().name(),
-                    forecast.change(),
-                    forecast.bestChange(),
-                    forecast.worstChange());
+    private int report(TrafficForecast forecast) throws IOException {
+        print("city.plan.fit", forecast.fit());
+        for (Alternative alternative : forecast.alternatives()) {
+            TrafficForecast.Range change = alternative.percent();
+            print("city.plan.forecast", alternative.plan().name(), change.mean(), change.best(), change.worst());
         }
-        if (all.recommended().isEmpty()) {
-            print("city.plan.keep", SignalPlanner.MIN_GAIN_PERCENT);
+        if (forecast.recommended().isEmpty()) {
+            print("city.plan.keep", TrafficForecast.MIN_GAIN_PERCENT);
             return ExitCodes.NEGATIVE;
         }
-        Forecast best = all.recommended().orElseThrow();
-        Files.writeString(output, best.plan().toXml());
-        print("city.plan.saved", best.plan().name(), output, best.plan().hash());
+        TrafficPlan best = forecast.recommended().orElseThrow().plan();
+        Files.writeString(output, best.toXml());
+        print("city.plan.saved", best.name(), output, best.hash());
         return ExitCodes.OK;
     }
 

@@ -1,5 +1,7 @@
 package org.chancery.features.city.importer;
 
+import java.util.HashMap;
+import java.util.stream.IntStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,12 +57,13 @@ public final class RoadNetwork {
     public record Turn(String to, String signal, int linkIndex, boolean allowsCars) {}
 
     /** @param state a letter for each turn: {@code G} or {@code g} for green, {@code y} for yellow, {@code r} for red */
-    public record Phase(double seconds, double minSeconds, String state) {}
+    public record Phase(double seconds, String state) {}
 
     /** @param offset the start of its first cycle, in seconds */
     public record Programme(String name, double offset, List<Phase> phases) {}
 
     private final Map<String, Edge> edges = new LinkedHashMap<>();
+    private final Map<String, Edge> edgesByRoad = new HashMap<>();
     private final Map<String, Programme> programmes = new LinkedHashMap<>();
     private Optional<String> projection = Optional.empty();
 
@@ -72,11 +75,27 @@ public final class RoadNetwork {
         for (CityFile file : files) {
             file.parseXml(network.new ElementHandler(file.limits()));
         }
+        network.edges.values().forEach(edge -> network.edgesByRoad.put(edge.entityId(), edge));
         return network;
     }
 
     public Map<String, Edge> edges() {
         return Collections.unmodifiableMap(edges);
+    }
+
+    /** @param road an entity id */
+    public Optional<Edge> findEdge(String road) {
+        return Optional.ofNullable(edgesByRoad.get(road));
+    }
+
+    /** Returns the edges of these entities; empty unless a car can drive them in this order. */
+    public List<String> findCarRoute(List<String> roads) {
+        List<Edge> route = roads.stream().flatMap(road -> findEdge(road).stream()).toList();
+        boolean drivable = route.size() == roads.size()
+                && IntStream.range(1, route.size())
+                        .allMatch(i -> route.get(i - 1).turns().stream()
+                                .anyMatch(turn -> turn.allowsCars() && turn.to().equals(route.get(i).key())));
+        return drivable ? route.stream().map(Edge::key).toList() : List.of();
     }
 
     /** Returns the programme that each signal starts with, which is the one loaded last. */
@@ -127,7 +146,6 @@ public final class RoadNetwork {
                 case "phase" ->
                     phases.add(new Phase(
                             Double.parseDouble(required("duration")),
-                            Double.parseDouble(optional("minDur", "0")),
                             required("state")));
                 default -> {}
             }

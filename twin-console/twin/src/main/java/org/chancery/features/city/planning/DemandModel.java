@@ -1,5 +1,13 @@
 package org.chancery.features.city.planning;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import org.chancery.features.city.importer.RoadNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +36,31 @@ final class DemandModel {
     /** How long a simulation goes on after the last departure. */
     private static final int DRAIN_SECONDS = 1_800;
 
+    /** Counting begins on roads that are already busy, so the simulation begins this much earlier. */
+    private static final int LEAD_IN_SECONDS = 300;
+
+    private static final Pattern ROUTE_EDGES = Pattern.compile("(?<=<route edges=\")[^\"]*");
+
+    /** @param seconds the mean time that a vehicle spends on the edge */
+    record RoadLoad(double vehicles, double seconds) {}
+
+    /**
+     * The result of one simulation.
+     *
+     * @param roads by edge
+     * @param stranded the trips on closed edges
+     */
+    record Run(TripStatistics trips, SortedMap<String, RoadLoad> roads, long stranded) {
+
+        RoadLoad load(String edge) {
+            return roads.getOrDefault(edge, new RoadLoad(0, 0));
+        }
+
+        static TripStatistics meanTrips(List<Run> runs) {
+            return TripStatistics.mean(runs.stream().map(Run::trips).toList());
+        }
+    }
+
     /** A phase of a signal, by its index. */
     record PhaseId(String signal, int index) {}
 
@@ -36,6 +69,7 @@ final class DemandModel {
     private final TurningCounts counts;
     private final Path directory;
     private double extraTraffic;
+    private List<Obstruction> obstructions = List.of();
 
     /** Draws the routes. The caller deletes the directory's files afterwards. */
     DemandModel(SumoInstallation sumo, SignalNetwork network, TurningCounts counted, Path directory)
@@ -53,8 +87,8 @@ final class DemandModel {
                 "duarouter",
                 directory,
                 "-n net.xml -r random.xml -o pool.xml --remove-loops --ignore-errors --no-step-log");
-        this.counts = withoutUndrivableTurns(counted);
-        Files.writeString(directory.resolve("counts.xml"), counts.toXml());
+        this.counts = withoutUndrivableTurns(counted.startingAt(TurningCounts.LONG_INTERVAL));
+        Files.writeString(directory.resolve("counts.xml"), counts.toXml(LEAD_IN_SECONDS));
         for (int seed = 1; seed <= SEEDS; seed++) {
             // Few long routes are preferred, because many short ones enter mid-block and gridlock the model.
             sumo.runTool(
@@ -74,7 +108,7 @@ final class DemandModel {
                 drivable.add(new Turn(edges[i - 1], edges[i]));
             }
         });
-        TurningCounts rest = new TurningCounts(counted.counts().stream()
+        TurningCounts rest = new TurningCounts(counted.interval(), counted.counts().stream()
                 .filter(count -> drivable.contains(count.turn()))
                 .toList());
         return rest.total() >= MIN_DRIVABLE_SHARE * counted.total() ? rest : counted;
@@ -85,12 +119,31 @@ final class DemandModel {
         extraTraffic = share;
     }
 
+    /** Applies to all later simulations. */
+    void setObstructions(List<Obstruction> obstructed) {
+        obstructions = obstructed;
+    }
+
     /** Returns one result for each seed. */
-    List<TripStatistics> simulate(SignalPlan plan) throws IOException {
-        List<TripStatistics> runs = new ArrayList<>();
+    List<Run> simulate(TrafficPlan plan) throws IOException {
+        Files.writeString(directory.resolve("log.xml"), "<additional><edgeData id='all' file='roads.xml'/></additional>");
+        List<Run> runs = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
-            run(plan, seed, "");
-            runs.add(TripStatistics.read(directory));
+            run(plan, seed, ",log.xml");
+            SortedMap<String, RoadLoad> roads = new TreeMap<>();
+            SumoXml.read(directory.resolve("roads.xml"), (name, edge) -> {
+                if (name.equals("edge")) {
+                    double vehicles = SumoXml.number(edge, "entered") + SumoXml.number(edge, "departed");
+                    roads.put(
+                            SumoXml.text(edge, "id"),
+                            new RoadLoad(vehicles, SumoXml.number(edge, "sampledSeconds") / Math.max(1, vehicles)));
+                }
+            });
+            double stranded = obstructions.stream()
+                    .filter(obstruction -> isClosed(obstruction) && roads.containsKey(obstruction.edge()))
+                    .mapToDouble(obstruction -> roads.get(obstruction.edge()).vehicles())
+                    .sum();
+            runs.add(new Run(TripStatistics.read(directory), roads, Math.round(stranded)));
         }
         return runs;
     }
@@ -99,16 +152,16 @@ final class DemandModel {
     double measureFit() throws IOException {
         run(network.currentPlan(), 1, " --vehroute-output routes.xml --vehroute-output.exit-times");
         return counts.agreementWith(
-                TurningCounts.ofRoutes(directory.resolve("routes.xml"), counts.turns(), counts.start(), counts.end()));
+                TurningCounts.ofRoutes(directory.resolve("routes.xml"), counts.turns(), counts.start(), counts.end(), counts.interval()));
     }
 
     /** Returns how many seconds each phase lasts on average under a plan, while the counts last. */
-    Map<PhaseId, Double> measurePhases(SignalPlan plan) throws IOException {
+    Map<PhaseId, Double> measurePhases(TrafficPlan plan) throws IOException {
         Files.writeString(
                 directory.resolve("log.xml"),
                 plan.programs().stream()
-                        .map(program -> "<timedEvent type=\"SaveTLSSwitchStates\" source=\"%s\" dest=\"phases.xml\"/>"
-                                .formatted(SumoXml.escape(program.signal())))
+                        .map(program -> SumoXml.format(
+                                "<timedEvent type='SaveTLSSwitchStates' source='%s' dest='phases.xml'/>", program.signal()))
                         .collect(Collectors.joining("\n", "<additional>\n", "\n</additional>\n")));
         run(plan, SEEDS, ",log.xml");
         Map<String, Map.Entry<PhaseId, Double>> running = new HashMap<>();
@@ -128,19 +181,79 @@ final class DemandModel {
     }
 
     /** @param more follows the list of additional files */
-    private void run(SignalPlan plan, int seed, String more) throws IOException {
+    private void run(TrafficPlan plan, int seed, String more) throws IOException {
         Files.writeString(directory.resolve("plan.xml"), plan.toXml());
+        Files.writeString(directory.resolve("obstructions.xml"), obstructionsXml());
+        Files.writeString(directory.resolve("demand.xml"), divertedDemand(plan, seed));
         sumo.run(
                 "sumo",
                 directory,
                 String.format(
                         Locale.ROOT,
-                        "-n net.xml -r demand-%d.xml --seed %<d --scale %.2f -b %d -e %d %s -a plan.xml%s",
+                        "-n net.xml -r demand.xml --seed %d --scale %.2f -b %d -e %d %s -a plan.xml,obstructions.xml%s",
                         seed,
                         1 + extraTraffic * (seed - 1) / (SEEDS - 1),
-                        counts.start(),
+                        counts.start() - LEAD_IN_SECONDS,
                         counts.end() + DRAIN_SECONDS,
                         TripStatistics.OPTIONS,
                         more));
+    }
+
+    private String divertedDemand(TrafficPlan plan, int seed) throws IOException {
+        RandomGenerator drivers = new SplittableRandom(seed);
+        return ROUTE_EDGES
+                .matcher(Files.readString(directory.resolve("demand-" + seed + ".xml")))
+                .replaceAll(match -> {
+                    List<String> route = List.of(match.group().split(" "));
+                    boolean complies = drivers.nextDouble() < Diversion.COMPLIANCE;
+                    return Matcher.quoteReplacement(String.join(
+                            " ",
+                            plan.diversions().stream()
+                                    .filter(_ -> complies)
+                                    .flatMap(diversion -> diversion.applyTo(route).stream())
+                                    .findFirst()
+                                    .orElse(route)));
+                });
+    }
+
+    /** Drivers know of a closure when they set out. A vehicle that stands in the middle of a lane blocks it. */
+    private String obstructionsXml() {
+        StringBuilder closed = new StringBuilder();
+        StringBuilder xml = new StringBuilder("<additional>\n");
+        for (Obstruction obstruction : obstructions) {
+            if (isClosed(obstruction)) {
+                closed.append(SumoXml.format("<closingReroute id='%s'/>", obstruction.edge()));
+            } else {
+                xml.append(blockLane(
+                        obstruction.edge(), carLanes(obstruction).getFirst(), counts.start(), counts.end()));
+            }
+        }
+        if (!closed.isEmpty()) {
+            xml.append(SumoXml.format(
+                            "<rerouter id='closures' edges='%s'><interval begin='0' end='%d'>",
+                            String.join(" ", network.roads().edges().keySet()), counts.end() + DRAIN_SECONDS))
+                    .append(closed)
+                    .append("</interval></rerouter>\n");
+        }
+        return xml.append("</additional>\n").toString();
+    }
+
+    private static String blockLane(String edge, RoadNetwork.Lane lane, int from, int until) {
+        return SumoXml.format(
+                "<vehicle id='obstacle-%s' depart='%d' departPos='stop' departLane='%s'><route edges='%1$s'/>"
+                        + "<stop lane='%s' endPos='%.1f' until='%d'/><param key='has.tripinfo.device' value='false'/>"
+                        + "</vehicle>\n",
+                edge, from, lane.key().substring(edge.length() + 1), lane.key(), lane.length() / 2, until);
+    }
+
+    private boolean isClosed(Obstruction obstruction) {
+        return obstruction.closed() || carLanes(obstruction).size() < 2;
+    }
+
+    private List<RoadNetwork.Lane> carLanes(Obstruction obstruction) {
+        return Stream.ofNullable(network.roads().edges().get(obstruction.edge()))
+                .flatMap(edge -> edge.lanes().stream())
+                .filter(RoadNetwork.Lane::allowsCars)
+                .toList();
     }
 }

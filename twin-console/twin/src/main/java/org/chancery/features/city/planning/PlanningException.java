@@ -14,6 +14,10 @@ public final class PlanningException extends IOException {
         this.detail = detail.toString();
     }
 
+    public String code() {
+        return code;
+    }
+
     public String messageKey() {
         return "city.plan." + code;
     }

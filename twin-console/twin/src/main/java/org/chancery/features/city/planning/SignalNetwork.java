@@ -1,5 +1,7 @@
 package org.chancery.features.city.planning;
 
+import org.chancery.features.city.importer.RoadNetwork;
+import org.chancery.features.city.importer.CityFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,11 +21,12 @@ import org.xml.sax.Attributes;
  * A SUMO network with the timings in use, and the bounds within which a plan may change them.
  *
  * @param turns all that the network allows
- * @param turnsToCount those that a signal controls, and those that give way to its queue. A plan can block a side road
- *     without any sign of that in the signals' own counts.
+ * @param turnsToCount those that a signal controls, and those at each junction that its queue can reach. A plan can block
+ *     a side road without any sign of that in the signals' own counts.
+ * @param sideRoads the edges that give way to a signal's queue
  * @param programs sorted by signal
  */
-public record SignalNetwork(Path file, Set<Turn> turns, Set<Turn> turnsToCount, List<SignalProgram> programs) {
+public record SignalNetwork(Path file, RoadNetwork roads, Set<Turn> turns, Set<Turn> turnsToCount, Set<String> sideRoads, List<SignalProgram> programs) {
 
     /** No plan shortens a green below this, whatever the file allows. A shorter green is not shortened. */
     private static final int MIN_GREEN_SECONDS = 10;
@@ -33,6 +36,9 @@ public record SignalNetwork(Path file, Set<Turn> turns, Set<Turn> turnsToCount, 
 
     /** Without a bound in the file, a green may grow to this multiple of its duration. */
     private static final int MAX_GROWTH = 2;
+
+    /** A signal keeps its timings if they take more characters, because a command could not hold them. */
+    private static final int MAX_TIMINGS_LENGTH = 160;
 
     /** How far back from a stop line a queue is expected to reach. */
     private static final double QUEUE_METRES = 200;
@@ -74,16 +80,27 @@ public record SignalNetwork(Path file, Set<Turn> turns, Set<Turn> turnsToCount, 
         Map<String, SignalProgram> programs = new TreeMap<>();
         for (Map.Entry<SignalProgram, List<Phase>> entry : found) {
             SignalProgram head = entry.getKey();
-            programs.put(head.signal(), new SignalProgram(head.signal(), head.offset(), entry.getValue()));
+            SignalProgram program = new SignalProgram(head.signal(), head.offset(), entry.getValue());
+            boolean fitsCommand = program.toTimings().length() <= MAX_TIMINGS_LENGTH;
+            programs.put(
+                    head.signal(), fitsCommand ? program : program.adjust((_, phase) -> phase.fixedAt(phase.duration())));
         }
         if (programs.isEmpty()) {
             throw new PlanningException("no-signals", files.getFirst().getFileName());
         }
         Set<String> queued = findQueuedEdges(turns, signalled, lengths);
         Set<Turn> toCount = new HashSet<>(signalled);
-        yielding.stream().filter(turn -> queued.contains(turn.to())).forEach(toCount::add);
+        turns.stream()
+                .filter(turn -> queued.contains(turn.to()) || queued.contains(turn.from()))
+                .forEach(toCount::add);
+        Set<String> sideRoads = yielding.stream()
+                .filter(turn -> queued.contains(turn.to()))
+                .map(Turn::from)
+                .collect(Collectors.toUnmodifiableSet());
+        RoadNetwork roads = RoadNetwork.read(List.of(CityFile.of(files.getFirst(), "", "")));
+        toCount.removeIf(turn -> !roads.edges().keySet().containsAll(List.of(turn.from(), turn.to()))); // cycle paths
         return new SignalNetwork(
-                files.getFirst(), Set.copyOf(turns), Set.copyOf(toCount), List.copyOf(programs.values()));
+                files.getFirst(), roads, Set.copyOf(turns), Set.copyOf(toCount), sideRoads, List.copyOf(programs.values()));
     }
 
     /** Returns the edges that a signal's queue can fill up to their beginning. */
@@ -125,8 +142,8 @@ public record SignalNetwork(Path file, Set<Turn> turns, Set<Turn> turnsToCount, 
     }
 
     /** Returns the timings in use. */
-    public SignalPlan currentPlan() {
-        return new SignalPlan(
+    public TrafficPlan currentPlan() {
+        return new TrafficPlan(
                 "current",
                 programs.stream()
                         .map(program -> program.adjust((_, phase) -> phase.fixedAt(phase.duration())))

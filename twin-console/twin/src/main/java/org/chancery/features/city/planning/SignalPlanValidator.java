@@ -14,7 +14,7 @@ public record SignalPlanValidator(SignalNetwork network) {
     private static final int MAX_CYCLE_SECONDS = 180;
 
     /** Returns the signals whose timings are unsafe or missing; empty if the plan is safe. */
-    public List<String> findUnsafeSignals(SignalPlan plan) {
+    public List<String> findUnsafeSignals(TrafficPlan plan) {
         return IntStream.range(
                         0, Math.max(network.programs().size(), plan.programs().size()))
                 .filter(i ->
@@ -26,6 +26,14 @@ public record SignalPlanValidator(SignalNetwork network) {
                         .get(i)
                         .signal())
                 .toList();
+    }
+
+    /** @throws IllegalStateException if the plan is unsafe */
+    public void requireSafe(TrafficPlan plan) {
+        List<String> unsafe = findUnsafeSignals(plan);
+        if (!unsafe.isEmpty()) {
+            throw new IllegalStateException("the plan " + plan.name() + " is unsafe at " + unsafe);
+        }
     }
 
     /** Returns the longest cycle that a plan may give this signal. */

@@ -1,5 +1,6 @@
 package org.chancery.features.city.planning;
 
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -34,6 +35,13 @@ public record SignalProgram(String signal, int offset, List<Phase> phases) {
 
     boolean isActuated() {
         return phases.stream().anyMatch(Phase::isAdjustable);
+    }
+
+    /** Returns the phases' durations as a command gives them, such as {@code 33 3 10-40 3}. */
+    public String toTimings() {
+        return phases.stream()
+                .map(phase -> phase.isAdjustable() ? phase.min + "-" + phase.max : "" + phase.duration)
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the longest time between two beginnings of the first phase. */

@@ -1,5 +1,7 @@
 package org.chancery.features.city.planning;
 
+import java.util.Locale;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
@@ -39,7 +41,20 @@ final class SumoXml {
         return Double.parseDouble(text(attributes, name));
     }
 
-    static String escape(String value) {
-        return value.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+    /** Formats without a locale, and escapes every string. */
+    static String format(String template, Object... values) {
+        return String.format(
+                Locale.ROOT,
+                template,
+                Stream.of(values)
+                        .map(value -> value instanceof String text ? escape(text) : value)
+                        .toArray());
+    }
+
+    private static String escape(String value) {
+        return value.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace("\"", "&quot;")
+                .replace("'", "&apos;");
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.features.city.planning;
 
+import java.util.SortedMap;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -21,13 +22,23 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
 import org.chancery.engine.api.value.SpreadsheetText;
 
-/** The vehicles that made each turn, per quarter of an hour of one day. */
-public record TurningCounts(List<Count> counts) {
+/**
+ * The vehicles that made each turn, per interval of one day.
+ *
+ * @param interval in seconds
+ */
+public record TurningCounts(int interval, List<Count> counts) {
 
-    public static final int INTERVAL_SECONDS = 900;
+    /** Traffic comes in bursts that can overload a side road. Longer intervals hide them. */
+    public static final int SHORT_INTERVAL = 300;
 
-    private static final int MAX_PERIOD_SECONDS = 4 * 3_600;
-    private static final int MAX_VEHICLES = 3_000;
+    /** That of a survey by hand. */
+    public static final int LONG_INTERVAL = 900;
+
+    public static final int MAX_PERIOD_SECONDS = 4 * 3_600;
+    
+    /** No turn carries more in one interval. */
+    public static final int MAX_VEHICLES = 3_000;
 
     private static final CSVFormat FORMAT = CSVFormat.DEFAULT
             .builder()
@@ -61,7 +72,8 @@ public record TurningCounts(List<Count> counts) {
         } catch (UncheckedIOException | IllegalArgumentException e) {
             throw new PlanningException("unreadable", file.getFileName() + ": " + e.getMessage());
         }
-        TurningCounts all = new TurningCounts(counts);
+        boolean quarters = counts.stream().allMatch(count -> count.start() % LONG_INTERVAL == 0);
+        TurningCounts all = new TurningCounts(quarters ? LONG_INTERVAL : SHORT_INTERVAL, counts);
         if (all.total() == 0 || all.end() - all.start() > MAX_PERIOD_SECONDS) {
             throw new PlanningException("period", MAX_PERIOD_SECONDS / 3_600);
         }
@@ -73,7 +85,7 @@ public record TurningCounts(List<Count> counts) {
             int start = LocalTime.parse(row.get("start").replaceFirst("^\\d:", "0$0"))
                     .toSecondOfDay();
             int vehicles = Integer.parseInt(row.get("vehicles"));
-            if (start % INTERVAL_SECONDS != 0 || vehicles < 0 || vehicles > MAX_VEHICLES) {
+            if (start % SHORT_INTERVAL != 0 || vehicles < 0 || vehicles > MAX_VEHICLES) {
                 throw new PlanningException("bad-count", row.getRecordNumber() + 1);
             }
             return new Count(new Turn(row.get("from"), row.get("to")), start, vehicles);
@@ -83,21 +95,21 @@ public record TurningCounts(List<Count> counts) {
     }
 
     /** Counts the given turns in SUMO's route output with exit times. Turns that nobody made count as 0. */
-    public static TurningCounts ofRoutes(Path routes, Set<Turn> turns, int start, int end) throws IOException {
+    public static TurningCounts ofRoutes(Path routes, Set<Turn> turns, int start, int end, int interval) throws IOException {
         Map<Map.Entry<Turn, Integer>, Integer> vehicles = new HashMap<>();
         SumoXml.read(routes, (name, route) -> {
             if (name.equals("route") && route.getValue("exitTimes") != null) {
                 String[] edges = route.getValue("edges").split(" ");
                 String[] exits = route.getValue("exitTimes").split(" ");
                 for (int i = 0; i < Math.min(edges.length - 1, exits.length); i++) {
-                    int interval = (int) Math.floor(Double.parseDouble(exits[i]) / INTERVAL_SECONDS);
+                    int index = (int) Math.floor(Double.parseDouble(exits[i]) / interval);
                     vehicles.merge(
-                            Map.entry(new Turn(edges[i], edges[i + 1]), interval * INTERVAL_SECONDS), 1, Integer::sum);
+                            Map.entry(new Turn(edges[i], edges[i + 1]), index * interval), 1, Integer::sum);
                 }
             }
         });
         List<Count> counts = new ArrayList<>();
-        for (int from = start; from < end; from += INTERVAL_SECONDS) {
+        for (int from = start; from < end; from += interval) {
             for (Turn turn : turns) {
                 counts.add(new Count(turn, from, vehicles.getOrDefault(Map.entry(turn, from), 0)));
             }
@@ -105,7 +117,7 @@ public record TurningCounts(List<Count> counts) {
         counts.sort(Comparator.comparingInt(Count::start)
                 .thenComparing(count -> count.turn().from())
                 .thenComparing(count -> count.turn().to()));
-        return new TurningCounts(counts);
+        return new TurningCounts(interval, counts);
     }
 
     /** Returns the beginning of the first interval, in seconds after midnight. */
@@ -114,10 +126,10 @@ public record TurningCounts(List<Count> counts) {
     }
 
     int end() {
-        return counts.stream().mapToInt(Count::start).max().orElseThrow() + INTERVAL_SECONDS;
+        return counts.stream().mapToInt(Count::start).max().orElseThrow() + interval;
     }
 
-    long total() {
+    public long total() {
         return counts.stream().mapToLong(Count::vehicles).sum();
     }
 
@@ -138,7 +150,7 @@ public record TurningCounts(List<Count> counts) {
                 .stream()
                 .mapToInt(approach -> {
                     double hours =
-                            approach.stream().map(Count::start).distinct().count() * INTERVAL_SECONDS / 3_600.0;
+                            approach.stream().map(Count::start).distinct().count() * interval / 3_600.0;
                     double real = approach.stream().mapToInt(Count::vehicles).sum() / hours;
                     double model = approach.stream()
                                     .mapToInt(count -> modelled.getOrDefault(Map.entry(count.turn(), count.start()), 0))
@@ -150,22 +162,44 @@ public record TurningCounts(List<Count> counts) {
                 .orElse(0);
     }
 
-    /** Returns the counts as SUMO's edge relations. */
-    String toXml() {
-        StringBuilder xml = new StringBuilder("<data>\n");
-        counts.stream()
-                .collect(Collectors.groupingBy(Count::start, TreeMap::new, Collectors.toList()))
-                .forEach((start, interval) -> {
-                    xml.append(String.format(
-                            Locale.ROOT, "<interval begin=\"%d\" end=\"%d\">\n", start, start + INTERVAL_SECONDS));
-                    interval.forEach(count -> xml.append(String.format(
-                            Locale.ROOT,
-                            "<edgeRelation from=\"%s\" to=\"%s\" count=\"%d\"/>\n",
-                            SumoXml.escape(count.turn().from()),
-                            SumoXml.escape(count.turn().to()),
-                            count.vehicles())));
-                    xml.append("</interval>\n");
-                });
-        return xml.append("</data>\n").toString();
+    /** Returns the same counts, beginning at another time. */
+    TurningCounts startingAt(int second) {
+        int shift = second - start();
+        return new TurningCounts(interval, counts.stream()
+                .map(count -> new Count(count.turn(), count.start() + shift, count.vehicles()))
+                .toList());
+    }
+
+    /** Returns the counts in the format that {@link #read} reads. */
+    public String toCsv() {
+        return counts.stream()
+                .map(count -> CSVFormat.DEFAULT.format(
+                        count.turn().from(), count.turn().to(), LocalTime.ofSecondOfDay(count.start()), count.vehicles()))
+                .collect(Collectors.joining("\n", "from,to,start,vehicles\n", "\n"));
+    }
+
+    /**
+     * Returns the counts as SUMO's edge relations.
+     *
+     * @param leadIn the seconds before the first interval, in which its traffic fills the empty roads
+     */
+    String toXml(int leadIn) {
+        SortedMap<Integer, List<Count>> intervals =
+                counts.stream().collect(Collectors.groupingBy(Count::start, TreeMap::new, Collectors.toList()));
+        return intervals.entrySet().stream()
+                .map(entry -> toXml(entry.getValue(), entry.getKey(), interval))
+                .collect(Collectors.joining(
+                        "", "<data>\n" + toXml(intervals.get(start()), start() - leadIn, leadIn), "</data>\n"));
+    }
+
+    private String toXml(List<Count> some, int start, int seconds) {
+        return some.stream()
+                .map(count -> SumoXml.format(
+                        "<edgeRelation from='%s' to='%s' count='%d'/>\n",
+                        count.turn().from(),
+                        count.turn().to(),
+                        Math.round((double) count.vehicles() * seconds / interval)))
+                .collect(Collectors.joining(
+                        "", SumoXml.format("<interval begin='%d' end='%d'>\n", start, start + seconds), "</interval>\n"));
     }
 }

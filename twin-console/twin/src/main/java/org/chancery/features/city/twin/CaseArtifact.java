@@ -14,6 +14,8 @@ public record CaseArtifact(Kind kind, String hash, Instant at, Optional<String> 
     public enum Kind {
         /** See {@link AlertEvidence#parse}. */
         EVIDENCE,
+        /** Traffic plans with their forecasts and inputs, as JSON. */
+        FORECAST,
         /** The device commands of one step, with their stages and read-back values. */
         ORDERS
     }

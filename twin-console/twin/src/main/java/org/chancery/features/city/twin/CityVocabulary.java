@@ -110,14 +110,8 @@ public final class CityVocabulary {
     /** True for a detector where traffic enters the corridor. */
     public static final String ENTRY = "entry";
 
-    /** The seconds of each cycle that a signal's peak programme moves from other traffic to its corridor. */
-    public static final String EXTRA_GREEN = "extraGreen";
-
     /** The roads along which a sign diverts traffic, from the one that it {@link #OBSERVES} back to the corridor. */
     public static final String DIVERSION = "diversion";
-
-    /** The SUMO ids of the lanes that are closed unless a bus line has priority. */
-    public static final String PRIORITY_LANES = "priorityLanes";
 
     /** What obstructs a road: none, accident, roadworks. */
     public static final String INCIDENT = "incident";
@@ -177,6 +171,12 @@ public final class CityVocabulary {
     /** Seconds from one end of the road to the other, including the wait to enter it. */
     public static final String TRAVEL_TIME = "travelTime";
 
+    /** The vehicles that have left a road since the last report, by the SUMO id of the next edge: {@code east=12 north=3}. */
+    public static final String TURNS = "turns";
+
+    /** The metric of a traffic plan's effect: the mean {@link #TRAVEL_TIME} of all vehicles, on all roads with a detector. */
+    public static final String ROAD_TIME = "roadTime";
+
     public static final String LONGITUDE = "longitude";
 
     public static final String LATITUDE = "latitude";
@@ -195,10 +195,10 @@ public final class CityVocabulary {
 
     // Attributes that are both reported and set by commands
 
-    /** One of normal, peak. */
+    /** Either normal, or a {@link PlanCommand}. */
     public static final String PROGRAMME = "programme";
 
-    /** One of blank, divert. */
+    /** Either blank, or a {@link PlanCommand}. */
     public static final String MESSAGE = "message";
 
     /** One of normal, priority. */

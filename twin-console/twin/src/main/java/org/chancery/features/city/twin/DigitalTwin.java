@@ -32,7 +32,7 @@ public interface DigitalTwin {
     }
 
     /**
-     * Returns the evidence that opened a city case, followed by its device commands; empty for any other case. Requires
+     * Returns the evidence that opened a city case, followed by its forecasts and device commands; empty for any other case. Requires
      * only read access to the case, so an inspector without access to the city can see them.
      */
     List<CaseArtifact> artifacts(Actor actor, String caseNumber);
@@ -45,7 +45,7 @@ public interface DigitalTwin {
 
     IngestService.Status ingestStatus(Actor actor);
 
-    TrafficForecastService forecasts(Actor actor);
+    ReadingSource source();
 
     /**
      * Returns the errors of invalid rule tables, by decision, in English. The last valid version, if any, stays active.

@@ -2,34 +2,27 @@ package org.chancery.features.city.twin;
 
 import java.util.List;
 import java.util.Optional;
-import org.chancery.features.city.twin.TrafficForecastService.Plan;
 
 /**
- * What the traffic plans set on one type of device.
+ * What a traffic plan sets on one type of device.
  *
- * @param firstPlan the first plan that sets the active value
+ * @param normalValue the attribute's value while no {@link PlanCommand} is in force
  */
-public record TrafficControl(String type, String attribute, String defaultValue, Plan firstPlan, String activeValue) {
+public record TrafficControl(String type, String attribute, String normalValue) {
 
     public static final TrafficControl SIGNAL =
-            new TrafficControl(CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME, "normal", Plan.A, "peak");
+            new TrafficControl(CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME, "normal");
+    public static final TrafficControl SIGN = new TrafficControl(CityVocabulary.SIGN, CityVocabulary.MESSAGE, "blank");
+
+    /** Only a case of release 1.0.0 gives buses priority. */
     public static final TrafficControl BUS_LINE =
-            new TrafficControl(CityVocabulary.BUS_LINE, CityVocabulary.SERVICE, "normal", Plan.B, "priority");
-    public static final TrafficControl SIGN =
-            new TrafficControl(CityVocabulary.SIGN, CityVocabulary.MESSAGE, "blank", Plan.C, "divert");
-    public static final List<TrafficControl> ALL = List.of(SIGNAL, BUS_LINE, SIGN);
+            new TrafficControl(CityVocabulary.BUS_LINE, CityVocabulary.SERVICE, "normal");
+
+    public static final List<TrafficControl> ALL = List.of(SIGNAL, SIGN, BUS_LINE);
 
     public static Optional<TrafficControl> of(CityEntity device) {
         return ALL.stream()
                 .filter(control -> control.type.equals(device.type()))
                 .findFirst();
-    }
-
-    public String valueFor(Plan plan) {
-        return plan.compareTo(firstPlan) >= 0 ? activeValue : defaultValue;
-    }
-
-    public boolean accepts(String name, String value) {
-        return attribute.equals(name) && (value.equals(defaultValue) || value.equals(activeValue));
     }
 }

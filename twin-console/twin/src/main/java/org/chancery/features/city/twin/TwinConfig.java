@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param simulation empty for a real city
  * @param notificationPolicy the allowed recipients of NGSI-LD notifications
  * @param retention how long readings, faults and past states can be queried
+ * @param trafficModel empty if the office has none
  */
 public record TwinConfig(
         Path directory,
@@ -23,7 +24,8 @@ public record TwinConfig(
         ZoneId zone,
         Optional<CitySimulator.Factory> simulation,
         NgsiService.NotificationPolicy notificationPolicy,
-        Duration retention) {
+        Duration retention,
+        Optional<TrafficModelFiles> trafficModel) {
 
     public TwinConfig(Path directory, Clock clock) {
         this(
@@ -33,26 +35,31 @@ public record TwinConfig(
                 ZoneId.of("Asia/Shanghai"),
                 Optional.empty(),
                 NgsiService.NotificationPolicy.NONE,
-                Duration.ofDays(366));
+                Duration.ofDays(366),
+                Optional.empty());
     }
 
     public TwinConfig withIngest(IngestConfig newIngest) {
-        return new TwinConfig(directory, clock, newIngest, zone, simulation, notificationPolicy, retention);
+        return new TwinConfig(directory, clock, newIngest, zone, simulation, notificationPolicy, retention, trafficModel);
     }
 
     public TwinConfig withZone(ZoneId newZone) {
-        return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy, retention);
+        return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy, retention, trafficModel);
     }
 
     public TwinConfig withSimulation(CitySimulator.Factory factory) {
-        return new TwinConfig(directory, clock, ingest, zone, Optional.of(factory), notificationPolicy, retention);
+        return new TwinConfig(directory, clock, ingest, zone, Optional.of(factory), notificationPolicy, retention, trafficModel);
     }
 
     public TwinConfig withNotificationPolicy(NgsiService.NotificationPolicy policy) {
-        return new TwinConfig(directory, clock, ingest, zone, simulation, policy, retention);
+        return new TwinConfig(directory, clock, ingest, zone, simulation, policy, retention, trafficModel);
     }
 
     public TwinConfig withRetention(Duration period) {
-        return new TwinConfig(directory, clock, ingest, zone, simulation, notificationPolicy, period);
+        return new TwinConfig(directory, clock, ingest, zone, simulation, notificationPolicy, period, trafficModel);
+    }
+
+    public TwinConfig withTrafficModel(Optional<TrafficModelFiles> model) {
+        return new TwinConfig(directory, clock, ingest, zone, simulation, notificationPolicy, retention, model);
     }
 }

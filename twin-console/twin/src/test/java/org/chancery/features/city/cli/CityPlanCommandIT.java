@@ -73,7 +73,7 @@ class CityPlanCommandIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             east,west,07:00,5                   | Row 2 names a turn that the network does not have
-            west,east,07:10,5                   | Row 2 needs a start at a quarter of an hour
+            west,east,07:12,5                   | Row 2 needs a start at a multiple of five minutes
             west,east,07:00,many                | Row 2 needs
             west,east                           | Row 2 needs
             west,east,07:00,5;west,east,07:00,6 | Row 3 repeats

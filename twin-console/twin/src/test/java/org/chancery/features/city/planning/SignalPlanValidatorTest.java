@@ -64,9 +64,9 @@ class SignalPlanValidatorTest {
     void missingPhaseOrSignalIsFound() {
         List<Phase> phases = network.currentPlan().programs().getFirst().phases();
 
-        assertThat(findUnsafe(new SignalPlan("short", List.of(new SignalProgram("J", 0, phases.subList(0, 5))))))
+        assertThat(findUnsafe(new TrafficPlan("short", List.of(new SignalProgram("J", 0, phases.subList(0, 5))))))
                 .containsExactly("J");
-        assertThat(findUnsafe(new SignalPlan("empty", List.of()))).containsExactly("J");
+        assertThat(findUnsafe(new TrafficPlan("empty", List.of()))).containsExactly("J");
     }
 
     @Test
@@ -83,14 +83,14 @@ class SignalPlanValidatorTest {
                 .containsExactlyInAnyOrder(new Turn("near", "exit"), new Turn("nearSide", "near"));
     }
 
-    private SignalPlan replace(int index, Phase phase) {
+    private TrafficPlan replace(int index, Phase phase) {
         List<Phase> phases =
                 new ArrayList<>(network.currentPlan().programs().getFirst().phases());
         phases.set(index, phase);
-        return new SignalPlan("changed", List.of(new SignalProgram("J", 0, phases)));
+        return new TrafficPlan("changed", List.of(new SignalProgram("J", 0, phases)));
     }
 
-    private List<String> findUnsafe(SignalPlan plan) {
+    private List<String> findUnsafe(TrafficPlan plan) {
         return new SignalPlanValidator(network).findUnsafeSignals(plan);
     }
 }

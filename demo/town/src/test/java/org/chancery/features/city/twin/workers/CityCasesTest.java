@@ -1,5 +1,13 @@
 package org.chancery.features.city.twin.workers;
 
+import java.util.HashMap;
+import org.chancery.features.city.twin.CannedForecaster;
+import org.chancery.features.city.twin.PlanCommand;
+import org.chancery.features.city.twin.DeviceCommand;
+import java.time.temporal.ChronoUnit;
+import java.time.DayOfWeek;
+import java.time.ZoneOffset;
+import java.time.temporal.TemporalAdjusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
@@ -55,6 +63,8 @@ class CityCasesTest {
     private static final Actor INSPECTOR = clerk("facilities");
     private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
 
+    private static final Map<String, Object> STOP = Map.of("stop", true, "stopReason", "施工取消");
+
     private static EngineNode engine;
     private static CityCaseService cityCases;
     private static CityJobFixture city;
@@ -82,7 +92,7 @@ class CityCasesTest {
     @AfterEach
     void assertAllRecordsConform() {
         city.failing.clear();
-        city.advanceClock(Duration.ofHours(1));
+        city.advanceClock(Duration.ofHours(2));
         List<ConformanceFinding> findings = new ArrayList<>();
         for (; checkedLeaves < engine.ledger().head().size(); checkedLeaves++) {
             findings.addAll(checker.check(checkedLeaves, engine.ledger().record(checkedLeaves)));
@@ -91,49 +101,99 @@ class CityCasesTest {
     }
 
     @Test
-    void jamIsRelievedMeasuredAndRestoredOnceItsTrafficHasGone() {
+    void jamGetsAPlanThatIsSentOnlyOnceApprovedAndExpires() {
         List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
-        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
-        String number = openCase("ctt", CORRIDOR, "congestion");
-        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("peak");
-        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.BUS_LINE), CityVocabulary.SERVICE))
-                .containsOnly("priority");
+        String number = openJamCase(Map.of());
+        assertThat(city.twin.readModel().commands(number)).isEmpty();
 
-        advanceAndRun(11, () -> city.reportTraffic(ReadingQuality.TRUSTED, 30, 2200, 80));
-        advanceAndRun(11, () -> city.reportTraffic(ReadingQuality.TRUSTED, 12, 2200, 40));
+        approve(number);
+        PlanCommand sent = PlanCommand.parse(city.twin.readModel().commands(number).getFirst().value()).orElseThrow();
+        assertThat(sent.until()).isEqualTo(city.clock.instant().plus(Duration.ofHours(1)));
+        assertThat(sent.setting()).isEqualTo(CannedForecaster.TIMINGS);
+        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly(sent.toValue());
+
+        advanceAndRun(60, () -> {});
         assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME))
-                .as("it flows, but only because of the plan")
-                .containsOnly("peak");
-
-        advanceAndRun(11, () -> city.reportTraffic(ReadingQuality.TRUSTED, 5, 600, 25));
-        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("normal");
+                .as("signals that ignore the expiry")
+                .containsOnly("normal");
+        assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
         assertThat(engine.cases().view(AUDITOR, number).summary().title()).isEqualTo("香樟大道 / Camphor Avenue");
-        Effect effect = effect(number);
-        assertThat(List.of(effect.metric(), effect.before(), effect.after()))
-                .containsExactly("travelTime", 600.0, 360.0);
-        assertThat(record(effect.leaf())).contains("\"effectBefore\":600", "\"effectAfter\":360", "\"ordersHash\":\"");
-        assertThat(effect.baseline()).contains(750.0);
-        assertThat(record(effect.leaf())).contains("\"effectWithout\":750");
+        assertThat(records(number))
+                .contains("\"planHash\":\"" + sent.plan(), "\"forecastHash\":\"", "\"change\":-18.2", "\"approval\":\"approve\"");
+        assertThat(cityCases.effects(100)).as("without days to compare").extracting(Effect::caseNumber).doesNotContain(number);
     }
 
     @Test
-    void noCaseClosesOverMeasuresThatWereLeftActive() {
-        List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
-        city.report(signals, ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "peak"));
-        city.reportTraffic(ReadingQuality.TRUSTED, 5, 600, 25);
-        String number = openCase("ctt", CORRIDOR, "manual");
+    void dailyPlanThatIsMeasuredToDoHarmIsRevertedWhateverWasForecast() {
+        String number = approveDailyPlan();
 
-        complete(OPERATOR, number, "choose", Map.of("plan", "NONE", "choiceReason", "高峰已过"));
-        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("normal");
+        passMorning(70);
+
         assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
+        Effect effect = effect(number);
+        assertThat(List.of(effect.metric(), effect.before(), effect.after())).containsExactly("roadTime", 50.0, 70.0);
+        assertThat(record(effect.leaf())).contains("\"effectBefore\":50", "\"effectAfter\":70");
+    }
+
+    @Test
+    void dailyPlanIsTriedOnEverySecondWeekdayAndThenKeptEveryDay() {
+        String number = approveDailyPlan();
+
+        // From Thursday to the Friday of the next week.
+        List.of(40, 50, 20, 20, 41, 50, 39, 40, 40).forEach(CityCasesTest::passMorning);
+
+        assertThat(city.twin.readModel().commands(number).stream()
+                        .flatMap(command -> PlanCommand.parse(command.value()).stream())
+                        .map(command -> command.until().atZone(ZoneOffset.UTC).getDayOfWeek().name())
+                        .reduce("", (days, day) -> days.endsWith(day) ? days : days + " " + day))
+                .isEqualTo(" THURSDAY MONDAY WEDNESDAY THURSDAY FRIDAY");
+        complete(OPERATOR, number, "scheduled", STOP);
+        assertThat(List.of(effect(number).before(), effect(number).after())).containsExactly(50.0, 40.0);
+    }
+
+    /** Reports three mornings of a later month, and approves a plan from Thursday on. */
+    private static String approveDailyPlan() {
+        city.clock.set(city.clock.instant().atZone(ZoneOffset.UTC).plusDays(30)
+                .with(TemporalAdjusters.next(DayOfWeek.SUNDAY)).withHour(12).toInstant());
+        List.of(49, 51, 50).forEach(CityCasesTest::passMorning);
+        city.reportTurns(60, CannedForecaster.TURNS);
+        String number = openCase("ctt", Map.of(
+                "subject", city.onCorridor(CityVocabulary.SIGNAL).getFirst(),
+                "rule", "manual", "days", "weekdays", "from", "08:00", "hours", "1"));
+        approve(number);
+        return number;
+    }
+
+    /** Passes 08:00 to 09:00 of the next day, with this travel time on each road. */
+    private static void passMorning(int seconds) {
+        city.clock.set(city.clock.instant().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
+        advanceAndRun(0, () -> {});
+        advanceAndRun(30, () -> city.reportTraffic(ReadingQuality.TRUSTED, 10, 1400, seconds));
+        advanceAndRun(30, () -> {});
+    }
+
+    @Test
+    void secondCaseLeavesAPlanThatIsInForceAlone() {
+        String first = openJamCase(Map.of());
+        String second = openJamCase(Map.of());
+        approve(first);
+
+        approve(second);
+
+        assertThat(city.twin.readModel().commands(second)).isEmpty();
+        assertThat(engine.tasks().open(OPERATOR, task(OPERATOR, second, "mend")).values().get("failures"))
+                .asString()
+                .contains("the plan of case " + first + " is in force");
+        complete(OPERATOR, second, "mend", Map.of("remedy", "leave", "remedyReason", "已有方案"));
+        complete(OPERATOR, first, "inForce", STOP);
     }
 
     @Test
     void signalThatRejectsSendsTheCaseTheOtherWay() {
         List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
         city.failing.put(signals.get(2), "local-control");
-        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
-        String number = openCase("ctt", CORRIDOR, "congestion");
+        String number = openJamCase(Map.of());
+        approve(number);
 
         assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("normal");
         Map<String, Object> shown =
@@ -155,17 +215,21 @@ class CityCasesTest {
     }
 
     @Test
-    void operatorCallsAPlanOffWithAReason() {
-        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
-        String number = openCase("ctt", CORRIDOR, "manual");
-        complete(OPERATOR, number, "choose", Map.of("plan", "C", "choiceReason", "前方施工"));
-        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
-                .containsOnly("divert");
-        complete(OPERATOR, number, "override", Map.of("plan", "NONE", "overrideReason", "施工取消"));
+    void operatorEndsAPlanWithTheDiversionsThatAvoidAnIncident() {
+        city.setIncident("C2D2", "accident"); // on the eastbound diversion
+        String number = openJamCase(Map.of());
+
+        approve(number);
+        assertThat(city.twin.readModel().commands(number))
+                .filteredOn(command -> command.attribute().equals(CityVocabulary.MESSAGE))
+                .extracting(DeviceCommand::device)
+                .containsOnly(CityVocabulary.id(CityVocabulary.SIGN, "G3F3"));
+
+        complete(OPERATOR, number, "inForce", STOP);
         assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
                 .containsOnly("blank");
         assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
-        assertThat(cityCases.effects(100)).extracting(Effect::caseNumber).doesNotContain(number);
+        city.setIncident("C2D2", "none");
     }
 
     @Test
@@ -204,19 +268,17 @@ class CityCasesTest {
     @Test
     void closedCaseStillHandsItsReadersTheEvidenceAndOrdersThatItsRecordsName() {
         String evidenceHash = storeEvidence("{\"device\":\"urn:ngsi-ld:Meter:school\"}");
-        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
-        String number = openCase("ctt", Map.of("subject", CORRIDOR, "rule", "congestion", "evidence", evidenceHash));
-        complete(OPERATOR, number, "override", Map.of("plan", "NONE", "overrideReason", "施工取消"));
+        String number = openJamCase(Map.of("evidence", evidenceHash));
+        approve(number);
+        complete(OPERATOR, number, "inForce", STOP);
         CaseArtifactResolver artifacts = new CaseArtifactResolver(engine, city.twin.readModel());
-        String records = engine.cases().auditTrail(AUDITOR, number).stream()
-                .map(step -> record(step.leaf()))
-                .collect(Collectors.joining());
+        String records = records(number);
 
         assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
         assertThat(artifacts.resolve(OPERATOR, number))
                 .allMatch(one -> records.contains(Sha256.base64Url(one.text().orElseThrow())))
                 .extracting(CaseArtifact::kind)
-                .containsExactly(CaseArtifact.Kind.EVIDENCE, CaseArtifact.Kind.ORDERS, CaseArtifact.Kind.ORDERS);
+                .containsExactly(CaseArtifact.Kind.EVIDENCE, CaseArtifact.Kind.FORECAST, CaseArtifact.Kind.ORDERS, CaseArtifact.Kind.ORDERS);
         assertThatThrownBy(() -> artifacts.resolve(INSPECTOR, number)).isInstanceOf(EngineException.NotFound.class);
 
         city.twin.append(new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, evidenceHash, Optional.of("{}")));
@@ -230,6 +292,22 @@ class CityCasesTest {
         assertThat(artifacts.resolve(OPERATOR, number).getFirst().text())
                 .as("a household's by now")
                 .isEmpty();
+    }
+
+    private static String openJamCase(Map<String, Object> more) {
+        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
+        city.reportTurns(15, CannedForecaster.TURNS);
+        Map<String, Object> facts = new HashMap<>(Map.of("subject", CORRIDOR, "rule", "congestion"));
+        facts.putAll(more);
+        return openCase("ctt", facts);
+    }
+
+    private static void approve(String number) {
+        complete(OPERATOR, number, "approve", Map.of("approval", "approve", "approvalReason", "预测可信"));
+    }
+
+    private static String records(String number) {
+        return engine.cases().auditTrail(AUDITOR, number).stream().map(step -> record(step.leaf())).collect(Collectors.joining());
     }
 
     private static String storeEvidence(String evidence) {

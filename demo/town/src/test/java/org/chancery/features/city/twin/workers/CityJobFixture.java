@@ -1,5 +1,11 @@
 package org.chancery.features.city.twin.workers;
 
+import org.chancery.features.city.traffic.TrafficForecastService;
+import org.chancery.features.city.twin.CannedForecaster;
+import org.chancery.features.city.twin.TrafficModelFiles;
+import java.util.Optional;
+import java.time.ZoneId;
+import java.util.stream.IntStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,16 +29,16 @@ import org.chancery.features.city.twin.DeviceCommandService;
 import org.chancery.features.city.twin.KnowledgeGraph;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
-import org.chancery.features.city.twin.TrafficForecastService;
-import org.chancery.features.city.twin.TrafficForecastService.Outcome;
-import org.chancery.features.city.twin.TrafficForecastService.Plan;
+import org.chancery.features.city.twin.ReadingSource;
 import org.chancery.features.city.twin.TwinFixture;
 import org.chancery.features.city.twin.rdf.JenaKnowledgeGraph;
 
 /** The synthetic city in a real journal and graph. Its devices execute commands immediately unless set to fail. */
-final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, TrafficForecastService, AutoCloseable {
+final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, AutoCloseable {
 
     static final String CORRIDOR = SyntheticCity.CORRIDOR;
+
+    private static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
 
     final ManuallySetClock clock;
     final TwinFixture twin;
@@ -42,12 +48,8 @@ final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, Traf
 
     final AtomicInteger sent = new AtomicInteger();
 
-    /** Plan C is the fastest, at the cost of cross traffic. */
-    volatile List<Outcome> forecast = List.of(
-            new Outcome(Plan.NONE, 750, 180, 700, 465),
-            new Outcome(Plan.A, 390, 184, 400, 287),
-            new Outcome(Plan.B, 375, 185, 330, 280),
-            new Outcome(Plan.C, 300, 207, 300, 253));
+    final TrafficForecastService forecasts;
+    final Optional<TrafficModelFiles> model;
 
     private JenaKnowledgeGraph graph;
 
@@ -55,6 +57,8 @@ final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, Traf
         this.clock = clock;
         twin = TwinFixture.start(directory, clock);
         twin.describe(SyntheticCity.entities(1, 0));
+        model = CannedForecaster.writeModel(directory.resolve("model"));
+        forecasts = new TrafficForecastService(() -> model, CannedForecaster::new, twin.journal(), twin.readModel(), clock, ZONE);
     }
 
     /** Builds the graph on first use, because it takes longer than the rest of a test, and few tests need it. */
@@ -76,7 +80,7 @@ final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, Traf
     }
 
     List<TwinJobHandler> handlers(CityServices services) {
-        return new CityJobHandlers(twin.journal(), twin.readModel(), this, this, this, clock).createAll(services);
+        return new CityJobHandlers(twin.journal(), twin.readModel(), this, this, forecasts, clock, ZONE).createAll(services);
     }
 
     /** Returns the ids of the entities of this type that link to the given entity. */
@@ -128,6 +132,19 @@ final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, Traf
                         seconds));
     }
 
+    /** Reports these turns every 30 seconds of the last minutes. */
+    void reportTurns(int minutes, String turns) {
+        twin.journal().append(IntStream.range(0, 2 * minutes)
+                .mapToObj(i -> new SensorReading(
+                        CannedForecaster.COUNTER, CityVocabulary.TURNS, clock.instant().minusSeconds(30L * i), turns, 1, ReadingQuality.TRUSTED))
+                .toList().reversed());
+    }
+
+    void setIncident(String road, String incident) {
+        twin.describe(List.of(twin.readModel().now().entity(CityVocabulary.id(CityVocabulary.ROAD, road))
+                .orElseThrow().withProperty(CityVocabulary.INCIDENT, incident)));
+    }
+
     /** Advances by this many hours; one of the district's stations reports this index every hour. */
     void reportAir(int hours, double index) {
         String station = linkedIds(CityVocabulary.AIR_STATION, CityVocabulary.IN_DISTRICT, district())
@@ -172,20 +189,11 @@ final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, Traf
     }
 
     @Override
-    public Source source() {
-        return Source.SIMULATION;
-    }
-
-    @Override
-    public List<Outcome> compare(String corridor, Duration horizon) {
-        return forecast;
-    }
-
-    @Override
     public void close() throws Exception {
         if (graph != null) {
             graph.close();
         }
+        forecasts.close();
         twin.close();
     }
 }

@@ -1,5 +1,13 @@
 package org.chancery.features.city.twin.workers;
 
+import org.chancery.features.city.twin.CannedForecaster;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.io.IOException;
+import java.util.HashMap;
+import org.chancery.engine.api.Actor;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
 
@@ -36,8 +44,6 @@ class CityJobHandlersTest {
     private static final Map<String, String> PROPERTIES = Map.of(
             "window", "PT10M",
             "before", "PT3M",
-            "rushPerCent", "75",
-            "horizon", "PT15M",
             "patience", "PT5M",
             "leastHours", "20");
 
@@ -66,69 +72,80 @@ class CityJobHandlersTest {
     @Test
     void jamThatOnlySuspectReadingsShowIsNone() {
         city.reportTraffic(ReadingQuality.NEIGHBOURS_DISAGREE, 90, 1400, 120);
-        assertThat(runJob("twin-corridor", CORRIDOR))
+        assertThat(runJob("twin-congestion", CORRIDOR))
                 .containsEntry("detectors", 0L)
                 .containsEntry("occupancy", 0.0);
     }
 
     @Test
-    void incidentsOnTheCorridorAndItsDiversionsAreReadWithTheWeather() {
-        assertThat(runJob("twin-corridor", CORRIDOR))
-                .containsEntry("incidents", 0L)
-                .containsEntry("weather", "clear");
-        CityState state = city.twin.readModel().now();
-        city.twin.describe(List.of(state.entity(CORRIDOR).orElseThrow().withProperty("weather", "snow")));
-        city.twin.describe(Stream.of("C3D3", "C2D2", "C1D1")
-                .map(road -> state.entity(CityVocabulary.id("Road", road))
-                        .orElseThrow()
-                        .withProperty("incident", "accident"))
-                .toList());
+    void districtIsHeldByOneCaseUntilThatHasEnded() {
+        Job second = new Job("job", "twin-air", "second", "read", Map.of("subject", city.district()), PROPERTIES);
 
-        assertThat(runJob("twin-corridor", CORRIDOR))
-                .containsEntry("incidents", 2L)
-                .containsEntry("weather", "snow");
-    }
-
-    @Test
-    void corridorIsHeldByOneCaseUntilThatHasEnded() {
-        Job second = new Job("job", "twin-corridor", "second", "read", Map.of("subject", CORRIDOR), PROPERTIES);
-        assertThat(runJob("twin-corridor", CORRIDOR)).containsEntry("held", false);
+        assertThat(runJob("twin-air", city.district())).containsEntry("held", false);
         assertThat(runJob(second)).containsEntry("held", true);
-        assertThat(runJob("twin-corridor", CORRIDOR)).containsEntry("held", false);
+        assertThat(runJob("twin-air", city.district())).containsEntry("held", false);
         open.remove("first");
         assertThat(runJob(second)).containsEntry("held", false);
     }
 
     @Test
-    void plansAreComparedInPerCentOrNotAtAll() {
-        assertThat(runJob("twin-what-if", CORRIDOR))
-                .containsAllEntriesOf(Map.of("gainB", 50.0, "riseC", 15.0, "leadCA", 12.0, "overallB", -39.7))
-                .containsEntry("tripsCorridor", "750 s → A: 390 s (-48.0%) · B: 375 s (-50.0%) · C: 300 s (-60.0%)")
-                .containsEntry("tripsCross", "180 s → A: 184 s (+2.2%) · B: 185 s (+2.8%) · C: 207 s (+15.0%)")
-                .containsEntry("tripsBus", "700 s → A: 400 s (-42.9%) · B: 330 s (-52.9%) · C: 300 s (-57.1%)");
-        city.forecast = List.of();
-        assertThat(runJob("twin-what-if", CORRIDOR))
-                .containsOnlyKeys("forecast", "effectWithout")
-                .containsEntry("forecast", "none")
-                .containsEntry("effectWithout", null);
+    void fewMissingReportsAreMadeUpFor() {
+        city.reportTurns(14, CannedForecaster.TURNS);
+
+        String hash = (String) runJob("twin-forecast", CORRIDOR).get("forecastHash");
+
+        assertThat(city.forecasts.find(Actor.TWIN, hash).orElseThrow().resultNow().counts())
+                .contains("A3B3,B3C3,00:00,140", "A3B3,B3C3,00:10,140", "A3B3,B3B2,00:00,10");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"13, B3C3=14", "15, B3C3=14 elsewhere=2", "15, B3C3=-4", "15, many"})
+    void gapsAndUnknownTurnsGiveNoForecast(int minutes, String turns) {
+        city.reportTurns(minutes, turns);
+
+        assertThat(runJob("twin-forecast", CORRIDOR)).containsEntry("forecast", "no-counts").containsEntry("planHash", null);
     }
 
     @Test
-    void emptyRoadAfterTheRushIsNoMeritButAStandstillCounts() {
-        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
-        runJob(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")));
-        city.advanceClock(Duration.ofMinutes(5));
-        city.reportTraffic(ReadingQuality.TRUSTED, 60, 200, 150);
-        city.advanceClock(Duration.ofMinutes(5));
-        city.reportTraffic(ReadingQuality.TRUSTED, 5, 600, 25);
-        assertThat(runJob("twin-travel-effect", CORRIDOR))
-                .containsAllEntriesOf(Map.of("effectBefore", 600.0, "effectAfter", 900.0));
+    void placeOutsideTheModelGetsNoPlanForOtherSignals() {
+        city.reportTurns(15, CannedForecaster.TURNS);
+
+        assertThat(runJob("twin-forecast", CityVocabulary.id(CityVocabulary.SIGNAL, "B1"))).containsEntry("forecast", "outside");
+    }
+
+    @Test
+    void planIsNotSentIfTheModelHasChangedSinceItsForecast() throws IOException {
+        Job order = orderJob();
+        Files.writeString(city.model.orElseThrow().files().getFirst(), " ", StandardOpenOption.APPEND);
+
+        assertThat(runJob(order).get("failures")).asString().contains("the traffic model has changed");
+        assertThat(city.sent).hasValue(0);
+    }
+
+    @Test
+    void planIsNotSentAfterItsPeriod() {
+        Job order = orderJob();
+        city.advanceClock(Duration.ofHours(1));
+
+        assertThat(runJob(order)).containsEntry("orders", 0L);
+    }
+
+    @Test
+    void caseOfRelease1CanTakeItsPlanBackButApplyNoOther() {
+        String signal = city.onCorridor(CityVocabulary.SIGNAL).getFirst();
+        city.execute("old", "first", signal, CityVocabulary.PROGRAMME, "peak", Duration.ZERO);
+
+        assertThat(runJob(job("twin-plan", Map.of("plan", "A"))))
+                .containsEntry("signalsFailed", 1L)
+                .containsEntry("orders", 0L);
+        assertThat(runJob(job("twin-plan", Map.of("plan", "NONE")))).containsEntry("notApplied", 0L);
+        assertThat(city.reportedValues(List.of(signal), CityVocabulary.PROGRAMME)).containsOnly("normal");
     }
 
     @Test
     void whyAnOrderFailedIsReportedInWords() {
         city.failing.put(city.onCorridor(CityVocabulary.SIGNAL).getFirst(), "no-answer");
-        assertThat(runJob(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")))
+        assertThat(runJob(orderJob())
                         .get("failures"))
                 .asString()
                 .endsWith(": 设备没有应答 / the device did not answer");
@@ -155,10 +172,10 @@ class CityJobHandlersTest {
         CityEntity signal =
                 city.twin.readModel().now().entity(signals.getFirst()).orElseThrow();
         city.twin.describe(List.of(signal.withProperty(CityVocabulary.PERSONAL, true)));
-        city.report(List.of(signal.id()), ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "peak"));
+        city.report(List.of(signal.id()), ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "normal"));
         signals.forEach(id -> city.failing.put(id, "no-answer"));
 
-        Map<String, Object> result = runJob(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")));
+        Map<String, Object> result = runJob(orderJob());
 
         assertThat(result).as("that it needs no order would tell").containsEntry("orders", (long) signals.size());
         assertThat(result.get("failures")).asString().contains(signal.id() + ": ");
@@ -170,10 +187,10 @@ class CityJobHandlersTest {
 
     @Test
     void jobThatIsDoneAgainGivesNoOrderTwiceAndReportsTheSame() {
-        Job job = job("twin-plan", Map.of("subject", CORRIDOR, "plan", "B"));
+        Job job = orderJob();
         Map<String, Object> result = runJob(job);
-        assertThat(runJob(job)).isEqualTo(result).containsEntry("orders", 6L);
-        assertThat(city.sent).hasValue(6);
+        assertThat(runJob(job)).isEqualTo(result).containsEntry("orders", 5L);
+        assertThat(city.sent).hasValue(5);
         assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
                 .isEmpty();
         String stored = city.twin
@@ -181,7 +198,7 @@ class CityJobHandlersTest {
                 .document(DeviceCommandIssuer.COLLECTION, (String) result.get("ordersHash"))
                 .orElseThrow();
         assertThat(Sha256.base64Url(stored)).isEqualTo(result.get("ordersHash"));
-        assertThat(stored).contains(" SENT\n", " CONFIRMED\n", "read 2026-11-23T00:00:00Z 7 peak\n");
+        assertThat(stored).contains(" SENT\n", " CONFIRMED\n", "read 2026-11-23T00:00:00Z 7 ", " " + CannedForecaster.TIMINGS + "\n");
     }
 
     @Test
@@ -189,7 +206,7 @@ class CityJobHandlersTest {
         List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
         city.report(signals, ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "normal"));
         city.failing.put(signals.getLast(), "no-read-back");
-        runJob(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")));
+        runJob(orderJob());
         city.failing.clear();
         assertThat(runJob("twin-take-back", CORRIDOR)).containsEntry("orders", (long) signals.size());
     }
@@ -238,6 +255,14 @@ class CityJobHandlersTest {
         assertThat(runJob("twin-device", meter.id()))
                 .containsEntry("ailment", "replay")
                 .doesNotContainKey("trustedBefore");
+    }
+
+    /** Returns a job that applies a newly forecast plan for an hour. */
+    private Job orderJob() {
+        city.reportTurns(15, CannedForecaster.TURNS);
+        Map<String, Object> variables = new HashMap<>(runJob("twin-forecast", CORRIDOR));
+        variables.putAll(Map.of("periodStart", "2026-11-23T08:00+08:00", "periodEnd", "2026-11-23T09:00+08:00"));
+        return job("twin-plan-order", variables);
     }
 
     private static Job job(String topic, Map<String, Object> variables) {

@@ -51,7 +51,7 @@ public class CaseEvidenceController {
     @GetMapping("/city-feed/cases/{number}/exhibits/{hash}")
     ResponseEntity<byte[]> file(@PathVariable String number, @PathVariable String hash) {
         CaseArtifact exhibit = find(number, hash).orElseThrow(() -> new EngineException.NotFound("evidence", number));
-        String name = hash + (exhibit.kind() == CaseArtifact.Kind.EVIDENCE ? ".json" : ".txt");
+        String name = hash + (exhibit.kind() == CaseArtifact.Kind.ORDERS ? ".txt" : ".json");
         return DownloadResponses.text(name, exhibit.text().orElseThrow());
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Div;
@@ -65,6 +66,7 @@ public class CaseEvidencePanel extends Section implements ConsoleModule.CasePane
         removeAll();
         setVisible(!exhibits.isEmpty());
         add(heading.apply(formatter.t("exhibits.title")));
+        ForecastPanel.linkToLatest(exhibits, formatter).map(Paragraph::new).ifPresent(this::add);
         exhibits.stream()
                 .filter(one -> one.kind() == CaseArtifact.Kind.EVIDENCE)
                 .flatMap(one -> one.text().map(text -> AlertEvidence.parse(text, one.hash())).stream())

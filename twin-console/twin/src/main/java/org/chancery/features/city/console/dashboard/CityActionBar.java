@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import java.util.stream.Stream;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
@@ -162,47 +163,32 @@ class CityActionBar extends Div {
         return LabelledField.reasonInput("city-reason", formatter.t(label), hint, text, typed -> {});
     }
 
-    /**
-     * Returns the action that opens a case for an entity, if a service covers its type.
-     *
-     * @param initialReason the result of a plan comparison, used as the initial reason; may be empty
-     */
-    static Optional<Action> openCaseAction(CityContext context, MapFeature feature, String initialReason) {
-        CityFormatter formatter = context.formatter();
-        String service = feature.hasType(CityVocabulary.CORRIDOR)
-                ? "ctt"
-                : feature.hasType(CityVocabulary.DISTRICT) ? "cte" : feature.isDevice() ? "iot" : "";
+    /** Returns the action that opens a case for a district or a device. */
+    static Optional<Action> openCaseAction(CityContext context, MapFeature feature) {
+        String service = feature.hasType(CityVocabulary.DISTRICT) ? "cte" : feature.isDevice() ? "iot" : "";
         return Optional.of(service)
                 .filter(Predicate.not(String::isEmpty))
-                .map(known -> new Action(initialReason.isEmpty() ? "open" : "choose", () -> {
-                    LabelledField reason = reasonField(formatter, initialReason);
-                    String key = UUID.randomUUID()
-                            .toString(); // idempotency key: a retry after an unknown outcome opens no second case
-                    return new Form(
-                            List.of(reason),
-                            () -> context.engine()
-                                    .service(CityCaseService.class)
-                                    .open(
-                                            context.actor(),
-                                            service,
-                                            Map.of(
-                                                    CityCaseService.SUBJECT,
-                                                    feature.id(),
-                                                    "alert",
-                                                    "",
-                                                    "evidence",
-                                                    "",
-                                                    "rule",
-                                                    "manual",
-                                                    "priority",
-                                                    MANUAL_PRIORITY,
-                                                    "value",
-                                                    feature.trustedValue().orElse(0.0),
-                                                    "threshold",
-                                                    0.0,
-                                                    "reason",
-                                                    reason.value()),
-                                            key));
-                }));
+                .map(known -> new Action(
+                        "open",
+                        () -> openCaseForm(context, known, feature.id(), List.of(), () -> Map.of("value", feature.trustedValue().orElse(0.0)))));
+    }
+
+    /**
+     * Returns a form that asks for a reason and opens a case.
+     *
+     * @param fields those to show before the reason
+     * @param moreFacts reads them
+     */
+    static Form openCaseForm(
+            CityContext context, String service, String subject, List<LabelledField> fields, Supplier<Map<String, ?>> moreFacts) {
+        LabelledField reason = reasonField(context.formatter(), "");
+        String key = UUID.randomUUID().toString(); // a retry after an unknown outcome opens no second case
+        return new Form(Stream.concat(fields.stream(), Stream.of(reason)).toList(), () -> {
+            Map<String, Object> facts = new HashMap<>(Map.of("alert", "", "evidence", "", "rule", "manual", "value", 0.0));
+            facts.putAll(Map.of("priority", MANUAL_PRIORITY, "threshold", 0.0, "reason", reason.value()));
+            facts.putAll(moreFacts.get());
+            facts.put(CityCaseService.SUBJECT, subject);
+            context.engine().service(CityCaseService.class).open(context.actor(), service, facts, key);
+        });
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import org.chancery.features.city.traffic.TrafficForecastService;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.chancery.console.account.AccountStore;
@@ -21,6 +22,7 @@ record CityContext(
         Actor actor,
         Engine engine,
         DigitalTwin twin,
+        TrafficForecastService forecasts,
         CityFormatter formatter,
         ErrorMessages errors,
         AccountStore accounts,

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import java.util.List;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -62,7 +63,7 @@ class CityDashboard extends Div {
             pendingFocus = location.isTable() ? Optional.of(table::focus) : Optional.empty();
         }
         table.setVisible(location.isTable());
-        legend.setVisible(!location.isTable());
+        legend.setVisible(!location.isTable() && !location.has(CityViewLocation.Param.FORECAST));
         if (!location.selectionKey().equals(selection)) {
             selection = location.selectionKey();
             panel.ifPresent(Component::removeFromParent);
@@ -80,7 +81,7 @@ class CityDashboard extends Div {
         getElement().setAttribute("data-past", !situation.isLive());
         header.show(
                 view,
-                context.twin().forecasts(context.actor()).source(),
+                context.twin().source(),
                 context.twin().ingestStatus(context.actor()),
                 context.twin().ruleTableErrors(context.actor()));
         metrics.show(view);
@@ -96,7 +97,7 @@ class CityDashboard extends Div {
         try {
             subject = panel.flatMap(shown -> shown.show(view));
         } finally {
-            map.show(view, subject);
+            map.show(view, subject, panel.map(CityDetailPanel::overlay).orElse(List.of()));
         }
         pendingFocus.ifPresent(Runnable::run);
         pendingFocus = Optional.empty();

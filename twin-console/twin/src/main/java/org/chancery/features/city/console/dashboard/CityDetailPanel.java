@@ -40,6 +40,9 @@ abstract class CityDetailPanel extends Section {
         if (location.has(Param.ALERT)) {
             return Optional.of(new AlertPanel(context));
         }
+        if (location.has(Param.FORECAST)) {
+            return Optional.of(new ForecastPanel(context));
+        }
         if (location.has(Param.STREET)) {
             return Optional.of(new StreetPanel(context));
         }
@@ -51,6 +54,11 @@ abstract class CityDetailPanel extends Section {
 
     /** @return the id of the entity to highlight on the map */
     abstract Optional<String> show(CityViewModel view);
+
+    /** Returns the roads that the map shows instead of the present traffic, as of the last {@link #show}. */
+    List<CityMapComponent.RoadOverlay> overlay() {
+        return List.of();
+    }
 
     void focus() {
         title.getElement().executeJs("this.focus()");

@@ -38,14 +38,12 @@ class CityEntityPanel extends CityDetailPanel {
     private final DiffingContainer state = new DiffingContainer("city-part");
     private final CityChart chart = new CityChart();
     private final CityActionBar actionBar;
-    private final PlanComparisonPanel whatIf;
     private final DiffingContainer related = new DiffingContainer("city-part");
 
     CityEntityPanel(CityContext context) {
         super(context);
         actionBar = new CityActionBar(context);
-        whatIf = new PlanComparisonPanel(context);
-        add(state, chart, whatIf, actionBar, related);
+        add(state, chart, actionBar, related);
     }
 
     @Override
@@ -59,9 +57,6 @@ class CityEntityPanel extends CityDetailPanel {
                         .map(MapFeature::district)
                         .orElse(""));
         chart.setVisible(found.isPresent());
-        whatIf.setVisible(found.filter(feature -> feature.hasType(CityVocabulary.CORRIDOR))
-                        .isPresent()
-                && view.situation().isLive());
         if (found.isEmpty()) {
             state.show(Widgets.hint(view.t("city.entity.none")));
             actionBar.setActions(List.of());
@@ -90,9 +85,8 @@ class CityEntityPanel extends CityDetailPanel {
                 section(view.t("city.entity.concerns"), concerns),
                 device.chartHeading());
         device.updateChart(chart);
-        whatIf.show(view, feature, cases);
         Optional<CityActionBar.Action> openCase =
-                CityActionBar.openCaseAction(context, feature, whatIf.summary()).filter(_ -> cases.isEmpty());
+                CityActionBar.openCaseAction(context, feature).filter(_ -> cases.isEmpty());
         actionBar.setActions(
                 context.canAct(view)
                         ? Stream.concat(openCase.stream(), editor.actions(!cases.isEmpty()).stream())

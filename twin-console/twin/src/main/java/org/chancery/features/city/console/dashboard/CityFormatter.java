@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import org.chancery.features.city.twin.PlanCommand;
 import java.text.NumberFormat;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -58,7 +59,10 @@ record CityFormatter(
             when attribute.equals(CityVocabulary.LONGITUDE) || attribute.equals(CityVocabulary.LATITUDE) ->
                 String.format(Locale.ROOT, "%.5f°", degrees.doubleValue());
             case Number number -> (number(number.doubleValue()) + "\u00a0" + unit(attribute)).replaceAll("\u00a0$", "");
-            default -> label("city.value.", value);
+            default ->
+                PlanCommand.parse(String.valueOf(value))
+                        .map(command -> t("city.value.plan", command.plan(), time.dateTime(command.until(), locale)))
+                        .orElseGet(() -> label("city.value.", value));
         };
     }
 

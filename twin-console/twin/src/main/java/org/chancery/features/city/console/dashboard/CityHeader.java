@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.IngestService;
-import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.ReadingSource;
 
 /** The header above the map: data source, data quality warnings, and layer and view selection. */
 class CityHeader extends Div {
@@ -35,12 +35,12 @@ class CityHeader extends Div {
     /** @param broken the unusable rule decisions, each with the reason */
     void show(
             CityViewModel view,
-            TrafficForecastService.Source dataSource,
+            ReadingSource dataSource,
             IngestService.Status ingest,
             Map<String, String> broken) {
         source.show(
                 Widgets.span(
-                        dataSource == TrafficForecastService.Source.DEVICES ? "tag" : "tag city-unreal",
+                        dataSource == ReadingSource.DEVICES ? "tag" : "tag city-unreal",
                         view.formatter().label("city.source.", dataSource)),
                 Widgets.span(
                         "city-clock", view.formatter().dateTime(view.situation().time())));

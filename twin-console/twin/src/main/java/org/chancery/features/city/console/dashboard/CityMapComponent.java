@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import org.locationtech.jts.geom.Geometry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,9 @@ class CityMapComponent extends ClientRenderedComponent {
 
     /** @param row the index among pins of the same kind at the same position */
     record Pin(String kind, String id, List<Double> place, String sign, String text, String tone, int row) {}
+
+    /** @param trend {@code faster}, {@code slower}, {@code unsure} or {@code obstructed} */
+    record RoadOverlay(Geometry line, String trend, String label) {}
 
     private final transient MapTileProperties tiles;
 
@@ -52,7 +56,7 @@ class CityMapComponent extends ClientRenderedComponent {
         getElement().addEventListener("city-stay", event -> {});
     }
 
-    void show(CityViewModel view, Optional<String> subject) {
+    void show(CityViewModel view, Optional<String> subject, List<RoadOverlay> overlay) {
         CityViewLocation location = view.location();
         CityMapSnapshot snapshot = view.snapshot();
         Map<String, Object> labels = new HashMap<>(view.formatter().clientSettings());
@@ -74,6 +78,13 @@ class CityMapComponent extends ClientRenderedComponent {
             all.put("tiles", Map.of("credit", tiles.credit(), "maxZoom", tiles.maxZoom()));
         }
         all.put("pins", pins(view));
+        all.put(
+                "forecast",
+                GeoJsonBuilder.collection(
+                        overlay.stream()
+                                .map(road -> GeoJsonBuilder.feature(
+                                        Optional.of(road.line()), Map.of("trend", road.trend(), "label", road.label()))),
+                        Map.of()));
         all.put("key", subject.orElse(location.has(Param.STREET) ? location.selectionKey() : ""));
         all.put(
                 "geometry",

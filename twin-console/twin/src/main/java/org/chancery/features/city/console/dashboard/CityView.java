@@ -1,5 +1,7 @@
 package org.chancery.features.city.console.dashboard;
 
+import org.chancery.features.city.traffic.TrafficForecastService;
+import org.springframework.beans.factory.ObjectProvider;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Code;
@@ -52,7 +54,8 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
             AccountStore accounts,
             ErrorMessages errors,
             UiChangeBroadcaster live,
-            MapTileProperties tiles) {
+            MapTileProperties tiles,
+            ObjectProvider<TrafficForecastService> forecasts) {
         super("city.title");
         this.snapshots = snapshots;
         this.live = live;
@@ -64,6 +67,7 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
                                 CurrentUser.actor(),
                                 engine,
                                 twin,
+                                forecasts.getObject(),
                                 formatter,
                                 errors,
                                 accounts,

@@ -42,6 +42,10 @@ record CityViewLocation(Map<Param, String> params) {
         STREET,
         /** The text that is searched for in the whole city. */
         FIND,
+        /** The id of a traffic forecast. */
+        FORECAST,
+        /** The name of one of its plans. */
+        PLAN,
         /** The road or sign at which the corridor or diversion that is being drawn starts. */
         FROM,
         Q,
@@ -133,10 +137,10 @@ record CityViewLocation(Map<Param, String> params) {
     }
 
     CityViewLocation withoutSelection() {
-        return without(Param.ENTITY, Param.ATTRIBUTE, Param.READING, Param.ALERT, Param.CASE, Param.STREET, Param.FIND);
+        return without(Param.ENTITY, Param.ATTRIBUTE, Param.READING, Param.ALERT, Param.CASE, Param.STREET, Param.FIND, Param.FORECAST, Param.PLAN);
     }
 
-    /** @param kind {@code ENTITY}, {@code ALERT}, {@code CASE}, {@code STREET} or {@code FIND} */
+    /** @param kind {@code ENTITY}, {@code ALERT}, {@code CASE}, {@code STREET}, {@code FIND} or {@code FORECAST} */
     CityViewLocation withSelection(Param kind, String id) {
         return withoutSelection().with(kind, id);
     }
@@ -152,7 +156,7 @@ record CityViewLocation(Map<Param, String> params) {
         String reading = has(Param.READING) ? get(Param.ATTRIBUTE) + get(Param.READING) : "";
         return has(Param.ENTITY)
                 ? get(Param.ENTITY) + reading
-                : Stream.of(Param.ALERT, Param.CASE, Param.STREET, Param.FIND)
+                : Stream.of(Param.ALERT, Param.CASE, Param.STREET, Param.FIND, Param.FORECAST)
                         .filter(this::has)
                         .map(param -> param.key() + "=" + get(param))
                         .collect(Collectors.joining("&"));

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import java.util.stream.Stream;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import java.net.URLEncoder;
@@ -26,13 +27,10 @@ import org.locationtech.jts.geom.LineString;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Lets an operator edit corridors, signal plans, diversions, incidents and weather for the selected entity. A route is
+ * Lets an operator edit corridors, diversions, incidents and weather for the selected entity, and ask for forecasts. A route is
  * drawn with two selections, on the map or in the table; the first is kept in the URL.
  */
 record TrafficPlanEditor(CityContext context, CityViewModel view, CityEntity selected) {
-
-    private static final List<String> EXTRA_GREEN =
-            IntStream.rangeClosed(0, 30).mapToObj(String::valueOf).toList();
 
     /** Returns the roads of the route that is being drawn; empty if there is none. */
     static List<CityEntity> draftRoute(CityViewModel view) {
@@ -123,17 +121,41 @@ record TrafficPlanEditor(CityContext context, CityViewModel view, CityEntity sel
         }
         return switch (selected.type()) {
             case CityVocabulary.ROAD ->
-                List.of(choice(CityVocabulary.INCIDENT, List.of("none", "accident", "roadworks"), text -> text));
-            case CityVocabulary.SIGNAL -> List.of(choice(CityVocabulary.EXTRA_GREEN, EXTRA_GREEN, Integer::valueOf));
+                List.of(choice(CityVocabulary.INCIDENT, List.of("none", "accident", "roadworks")), whatIf());
+            case CityVocabulary.SIGNAL -> List.of(planTraffic());
             case CityVocabulary.CORRIDOR -> {
-                Action weather = choice(CityVocabulary.WEATHER, List.of("clear", "rain", "fog", "snow"), text -> text);
+                Action weather = choice(CityVocabulary.WEATHER, List.of("clear", "rain", "fog", "snow"));
                 Action delete = new Action(
                         "delete-corridor",
                         () -> new Form(List.of(), () -> send("DELETE", "/corridors/" + encode(selected), Map.of())));
-                yield hasOpenCase ? List.of(weather) : List.of(weather, delete);
+                yield hasOpenCase ? List.of(planTraffic(), weather) : List.of(planTraffic(), weather, delete);
             }
             default -> List.of();
         };
+    }
+
+    private Action planTraffic() {
+        return new Action("plan", () -> {
+            DailyPeriodFields period = DailyPeriodFields.create(context.formatter());
+            return CityActionBar.openCaseForm(context, "ctt", selected.id(), period.all(), period::toFacts);
+        });
+    }
+
+    private Action whatIf() {
+        return new Action("what-if", () -> {
+            LabelledField change = LabelledField.select(
+                    "city-obstruction",
+                    view.t("city.forecast.obstruction"),
+                    view.t("city.act.unchosen"),
+                    List.of("closed", "lane"),
+                    option -> view.t("city.forecast.obstruction." + option));
+            DailyPeriodFields period = DailyPeriodFields.create(context.formatter());
+            return new Form(Stream.concat(Stream.of(change), period.all().stream()).toList(), () -> {
+                String id = context.forecasts()
+                        .startWhatIf(context.actor(), selected.id(), change.value().equals("closed"), period.toPeriod());
+                view.location().withSelection(Param.FORECAST, id).navigate();
+            });
+        });
     }
 
     private Action saveCorridor(List<String> route) {
@@ -160,17 +182,17 @@ record TrafficPlanEditor(CityContext context, CityViewModel view, CityEntity sel
                 }));
     }
 
-    private Action choice(String attribute, List<String> options, Function<String, Object> parser) {
+    private Action choice(String attribute, List<String> options) {
         return new Action(attribute, () -> {
             LabelledField field = LabelledField.select(
                     "city-choice",
                     view.formatter().attribute(attribute),
                     view.t("city.act.unchosen"),
                     options,
-                    option -> view.formatter().value(attribute, parser.apply(option)));
+                    option -> view.formatter().value(attribute, option));
             return new Form(
                     List.of(field),
-                    () -> set(selected, attribute, options.contains(field.value()) ? parser.apply(field.value()) : ""));
+                    () -> set(selected, attribute, options.contains(field.value()) ? field.value() : ""));
         });
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.ngsi;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,6 @@ import org.chancery.features.city.twin.TrafficControl;
  */
 record CorridorHandler(EntityWriter writer, Predicate<String> hasOpenCase) {
 
-    private static final int DEFAULT_EXTRA_GREEN_SECONDS = 10;
     private static final int MAX_NAME_LENGTH = 60;
 
     NgsiService.Response addRoute(NgsiExchange exchange) {
@@ -90,9 +90,6 @@ record CorridorHandler(EntityWriter writer, Predicate<String> hasOpenCase) {
                         along.apply(CityVocabulary.SIGNAL).stream().map(CityEntity::id))
                 .distinct()
                 .flatMap(id -> city.entity(id).stream())
-                .map(signal -> signal.withProperty(
-                        CityVocabulary.EXTRA_GREEN,
-                        signal.value(CityVocabulary.EXTRA_GREEN).orElse(DEFAULT_EXTRA_GREEN_SECONDS)))
                 .forEach(members::add);
         return members;
     }
@@ -135,15 +132,15 @@ record CorridorHandler(EntityWriter writer, Predicate<String> hasOpenCase) {
     }
 
     static boolean hasActiveMeasure(CityState city, CityEntity device) {
-        Stream<Object> values = Stream.concat(
-                city.reported(device.id()).values().stream().map(SensorReading::value),
-                city.desired(device.id()).values().stream()
-                        .filter(command -> !command.stage().isFinal()
-                                || city.reported(device.id()).values().stream()
-                                        .noneMatch(reading -> reading.at().isAfter(command.at())))
-                        .map(DeviceCommand::value));
         return TrafficControl.of(device)
-                .filter(control -> values.anyMatch(control.activeValue()::equals))
+                .filter(control -> {
+                    Optional<SensorReading> reading = Optional.ofNullable(city.reported(device.id()).get(control.attribute()));
+                    Optional<DeviceCommand> unconfirmed = Optional.ofNullable(city.desired(device.id()).get(control.attribute()))
+                            .filter(command -> !command.stage().isFinal()
+                                    || reading.filter(it -> it.at().isAfter(command.at())).isEmpty());
+                    return Stream.concat(reading.map(SensorReading::value).stream(), unconfirmed.map(DeviceCommand::value).stream())
+                            .anyMatch(value -> !value.equals(control.normalValue()));
+                })
                 .isPresent();
     }
 

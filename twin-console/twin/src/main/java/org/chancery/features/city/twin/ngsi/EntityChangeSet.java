@@ -157,9 +157,7 @@ final class EntityChangeSet {
     }
 
     private void requireSamePlanWhileInForce(CityEntity before, CityEntity after) {
-        boolean changesPlan = Stream.of(CityVocabulary.EXTRA_GREEN, CityVocabulary.DIVERSION)
-                .anyMatch(name -> !Objects.equals(
-                        before.attributes().get(name), after.attributes().get(name)));
+        boolean changesPlan = !before.links(CityVocabulary.DIVERSION).equals(after.links(CityVocabulary.DIVERSION));
         if (changesPlan && CorridorHandler.hasActiveMeasure(state, before)) {
             throw Kind.EXISTS.exception(
                     "The plan of " + before.id() + " is in force. Change it after the case has ended it.");

@@ -61,6 +61,7 @@ public final class NgsiVocabulary {
             Map.entry(CityVocabulary.POWER, "KWT"));
 
     private static final List<String> CONTROLLABLE = List.of(
+            CityVocabulary.TURNS,
             CityVocabulary.PROGRAMME,
             CityVocabulary.MESSAGE,
             CityVocabulary.SERVICE,
@@ -89,7 +90,6 @@ public final class NgsiVocabulary {
             CityVocabulary.OBSERVES,
             CityVocabulary.NEIGHBOURS,
             CityVocabulary.MAPPING,
-            CityVocabulary.PRIORITY_LANES,
             CityVocabulary.ENTRY,
             CityVocabulary.MEASURE);
 
@@ -100,7 +100,6 @@ public final class NgsiVocabulary {
             CityVocabulary.STREET_ADDRESS,
             CityVocabulary.HEIGHT,
             CityVocabulary.AREA,
-            CityVocabulary.EXTRA_GREEN,
             CityVocabulary.DIVERSION,
             CityVocabulary.INCIDENT,
             CityVocabulary.WEATHER,

@@ -1,5 +1,7 @@
 package org.chancery.features.city.twin.node;
 
+import org.chancery.features.city.twin.ReadingSource;
+import org.chancery.features.city.planning.TrafficForecaster;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,7 +21,7 @@ import org.chancery.features.city.twin.IngestConfig;
 import org.chancery.features.city.twin.IngestService;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.SparqlService;
-import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
@@ -49,6 +51,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     private final JenaKnowledgeGraph graph;
     private final IngestPipeline ingest;
     private final Optional<CitySimulator> simulator;
+    private final TrafficForecastService forecasts;
     private final AlertRuleEngine ruleEngine;
     private final NgsiService ngsi;
     private final HttpIngestService httpIngest;
@@ -60,10 +63,15 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
      * @throws IngestConfig.InvalidSettingsException if the broker cannot start with these settings
      */
     public static TwinNode start(TwinConfig config, Engine engine) {
-        return new TwinNode(config, engine);
+        return start(config, engine, TrafficForecaster.SUMO);
     }
 
-    private TwinNode(TwinConfig config, Engine engine) {
+    /** Starts the twin with another way to forecast traffic. */
+    public static TwinNode start(TwinConfig config, Engine engine, TrafficForecaster.Factory forecasters) {
+        return new TwinNode(config, engine, forecasters);
+    }
+
+    private TwinNode(TwinConfig config, Engine engine, TrafficForecaster.Factory forecasters) {
         CityServices services = CityServices.of(engine);
         RegisterService registers = engine.service(RegisterService.class);
         try {
@@ -83,6 +91,13 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
             ingest = register(startIngest(config, services, replica));
             httpIngest = forwardToLeader(engine, ingest.httpEndpoint());
             simulator = startSimulation(config);
+            forecasts = register(new TrafficForecastService(
+                    () -> config.trafficModel().or(() -> simulator().flatMap(CitySimulator::trafficModel)),
+                    forecasters,
+                    replica,
+                    unfiltered,
+                    config.clock(),
+                    config.zone()));
             ruleEngine = register(new AlertRuleEngine(config, engine, replica, unfiltered, graph));
             register(new TwinJobWorker(engine, replica, createHandlers(config, services)));
             ngsi = register(new NgsiContextBroker(
@@ -132,13 +147,13 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     private List<TwinJobHandler> createHandlers(TwinConfig config, CityServices services) {
         TwinReadModel unfiltered = replica.readModel();
         List<TwinJobHandler> handlers = new ArrayList<>(List.of(new TwinReadHandler(replica::requireCurrentReadModel)));
-        handlers.addAll(new CityJobHandlers(replica, unfiltered, graph, ingest, forecasts(), config.clock())
+        handlers.addAll(new CityJobHandlers(replica, unfiltered, graph, ingest, forecasts, config.clock(), config.zone())
                 .createAll(services));
         return handlers;
     }
 
-    private TrafficForecastService forecasts() {
-        return simulator.map(TrafficForecastService.class::cast).orElse(TrafficForecastService.WITHOUT_MODEL);
+    public TrafficForecastService forecasts() {
+        return forecasts;
     }
 
     public TwinJournal journal() {
@@ -187,9 +202,8 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     }
 
     @Override
-    public TrafficForecastService forecasts(Actor actor) {
-        CityServices.requireReadAccess(actor);
-        return forecasts();
+    public ReadingSource source() {
+        return simulator.map(CitySimulator::source).orElse(ReadingSource.DEVICES);
     }
 
     @Override

@@ -20,8 +20,6 @@ final class ValueRanges {
             Map.entry(CityVocabulary.PM25, between(0, 2_000)),
             Map.entry(CityVocabulary.ENERGY, between(0, 1e12)),
             Map.entry(CityVocabulary.POWER, between(0, 1e6)),
-            Map.entry(CityVocabulary.PROGRAMME, oneOf("normal", "peak")),
-            Map.entry(CityVocabulary.MESSAGE, oneOf("blank", "divert")),
             Map.entry(CityVocabulary.SERVICE, oneOf("normal", "priority")),
             Map.entry(CityVocabulary.SWITCH, oneOf("on", "off", "auto")),
             Map.entry(CityVocabulary.REGIME, oneOf("normal", "blue", "yellow", "orange", "red")));

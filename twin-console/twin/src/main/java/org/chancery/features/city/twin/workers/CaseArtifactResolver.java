@@ -1,5 +1,7 @@
 package org.chancery.features.city.twin.workers;
 
+import java.util.function.Function;
+import org.chancery.features.city.traffic.ForecastDocument;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -24,10 +26,12 @@ public record CaseArtifactResolver(Engine engine, TwinReadModel readModel) {
 
     /** See {@link org.chancery.features.city.twin.DigitalTwin#artifacts}. */
     public List<CaseArtifact> resolve(Actor reader, String caseNumber) {
-        List<CaseArtifact> all = Stream.concat(
+        List<CaseArtifact> all = Stream.of(
                         findReferenced(caseNumber, "evidence", CaseArtifact.Kind.EVIDENCE, AlertEvidence.COLLECTION),
+                        findReferenced(caseNumber, "forecastHash", CaseArtifact.Kind.FORECAST, ForecastDocument.COLLECTION),
                         findReferenced(
                                 caseNumber, "ordersHash", CaseArtifact.Kind.ORDERS, DeviceCommandIssuer.COLLECTION))
+                .flatMap(Function.identity())
                 .toList();
         if (!all.isEmpty()) {
             engine.cases().summary(reader, caseNumber); // throws if the user may not read the case

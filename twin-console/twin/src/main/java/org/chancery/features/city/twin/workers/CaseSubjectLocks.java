@@ -10,7 +10,7 @@ import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 
 /**
- * Prevents two cases from acting on the same corridor, district or device. The first case holds the lock until it ends,
+ * Prevents two cases from acting on the same district or device. The first case holds the lock until it ends,
  * for any reason. Locks are stored in the journal, so they survive failover. Thread-safe.
  */
 final class CaseSubjectLocks {
@@ -46,7 +46,7 @@ final class CaseSubjectLocks {
     }
 
     /** Returns a case's start time; empty if it has ended. */
-    Optional<Instant> findStartTime(String number) {
+    private Optional<Instant> findStartTime(String number) {
         return cityCases.cases(Actor.TWIN, Optional.empty()).stream()
                 .filter(open -> open.number().equals(number))
                 .map(CityCaseService.CityCase::started)

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.workers;
 
+import java.time.ZoneId;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,7 @@ import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.DeviceCommandService;
 import org.chancery.features.city.twin.KnowledgeGraph;
-import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 
@@ -22,7 +23,8 @@ public record CityJobHandlers(
         KnowledgeGraph graph,
         DeviceCommandService commands,
         TrafficForecastService forecasts,
-        Clock clock) {
+        Clock clock,
+        ZoneId zone) {
 
     private record NamedHandler(String topic, Function<TwinJobContext, Map<String, Object>> action)
             implements TwinJobHandler {
@@ -36,16 +38,22 @@ public record CityJobHandlers(
     public List<TwinJobHandler> createAll(CityServices services) {
         CaseSubjectLocks locks = new CaseSubjectLocks(journal, readModel, services.cityCases());
         DeviceCommandIssuer issuer = new DeviceCommandIssuer(journal, readModel, commands);
-        TrafficPlanHandler plans = new TrafficPlanHandler(graph, forecasts, issuer);
-        CorridorTrafficHandler traffic = new CorridorTrafficHandler(readModel, locks, issuer, plans, clock);
+        TrafficPlanHandler plans = new TrafficPlanHandler(forecasts, readModel, issuer, clock, zone);
+        CongestionHandler congestion = new CongestionHandler(readModel, clock);
+        LegacyTrafficHandler legacy = new LegacyTrafficHandler(congestion, plans, issuer);
         AirQualityHandler air = new AirQualityHandler(readModel, locks, issuer, clock);
         EquipmentInspectionHandler equipment = new EquipmentInspectionHandler(readModel, locks, services, clock);
         return List.of(
-                new NamedHandler("twin-corridor", traffic::read),
-                new NamedHandler("twin-what-if", plans::compare),
-                new NamedHandler("twin-plan", plans::apply),
+                new NamedHandler("twin-congestion", congestion::read),
+                new NamedHandler("twin-forecast", new TrafficForecastHandler(forecasts, readModel)::forecast),
+                new NamedHandler("twin-plan-period", plans::schedule),
+                new NamedHandler("twin-plan-order", plans::apply),
                 new NamedHandler("twin-take-back", plans::revert),
-                new NamedHandler("twin-travel-effect", traffic::measureEffect),
+                new NamedHandler("twin-plan-effect", plans::measureEffect),
+                new NamedHandler("twin-corridor", legacy::read),
+                new NamedHandler("twin-what-if", _ -> Map.of("forecast", "none")),
+                new NamedHandler("twin-plan", legacy::apply),
+                new NamedHandler("twin-travel-effect", _ -> Map.of()),
                 new NamedHandler("twin-air", air::read),
                 new NamedHandler("twin-post", new PollutionMeasureHandler(readModel, graph, issuer)::issueNext),
                 new NamedHandler("twin-air-effect", air::measureEffect),

@@ -1,5 +1,7 @@
 package org.chancery.features.city.twin.workers;
 
+import java.util.function.Function;
+import org.chancery.features.city.twin.ReadingWindow;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -122,6 +124,20 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
         return variables;
     }
 
+    /** Returns the result variables of a step that has sent no command, for this reason. */
+    Map<String, Object> recordRefusal(TwinJobContext context, String reason, String detail) {
+        Map<String, Object> variables = recordResults(context, List.of(), false);
+        variables.put("notApplied", 1L);
+        variables.put("failures", inBothLanguages(messages -> messages.getString(reason).formatted(detail)));
+        return variables;
+    }
+
+    private static String inBothLanguages(Function<ResourceBundle, String> text) {
+        return Stream.of(Locale.SIMPLIFIED_CHINESE, Locale.ENGLISH)
+                .map(locale -> text.apply(ResourceBundle.getBundle(REASONS, locale)))
+                .collect(Collectors.joining(" / "));
+    }
+
     static boolean hasFailed(DeviceCommand command) {
         return command.stage() != DeviceCommand.Stage.CONFIRMED;
     }
@@ -135,12 +151,9 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
                 .map(TwinJobContext::nameOf)
                 .orElse(command.device());
         return name + ": "
-                + Stream.of(Locale.SIMPLIFIED_CHINESE, Locale.ENGLISH)
-                        .map(locale -> ResourceBundle.getBundle(REASONS, locale))
-                        .map(messages -> messages.containsKey(command.reason())
-                                ? messages.getString(command.reason())
-                                : messages.getString("own-code").formatted(command.reason()))
-                        .collect(Collectors.joining(" / "));
+                + inBothLanguages(messages -> messages.containsKey(command.reason())
+                        ? messages.getString(command.reason())
+                        : messages.getString("own-code").formatted(command.reason()));
     }
 
     private static String appendLines(String known, Stream<String> more) {

@@ -1,122 +1,177 @@
 package org.chancery.features.city.twin.workers;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.StringJoiner;
-import java.util.function.ToDoubleFunction;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
+import org.chancery.features.city.planning.SignalPlanValidator;
+import org.chancery.features.city.planning.TrafficPlan;
+import org.chancery.features.city.traffic.ForecastDocument;
+import org.chancery.features.city.traffic.PlanEffect;
+import org.chancery.features.city.traffic.TrafficForecastService;
+import org.chancery.features.city.traffic.TrafficHistory;
+import org.chancery.features.city.traffic.TrafficModel;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
-import org.chancery.features.city.twin.KnowledgeGraph;
+import org.chancery.features.city.twin.PlanCommand;
+import org.chancery.features.city.twin.ReadingWindow;
 import org.chancery.features.city.twin.TrafficControl;
-import org.chancery.features.city.twin.TrafficForecastService;
-import org.chancery.features.city.twin.TrafficForecastService.Outcome;
-import org.chancery.features.city.twin.TrafficForecastService.Plan;
+import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.workers.DeviceCommandIssuer.DesiredSetting;
 
-/** Compares and applies traffic plans for a corridor. {@code NONE} is the normal state. */
-record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts, DeviceCommandIssuer commands) {
+/**
+ * Puts an approved traffic plan in force for one period at a time, ends it, and measures its effect. Every command expires
+ * with its period. Thread-safe.
+ */
+record TrafficPlanHandler(
+        TrafficForecastService forecasts,
+        TwinReadModel readModel,
+        DeviceCommandIssuer commands,
+        Clock clock,
+        ZoneId zone) {
 
     /**
-     * Forecasts each plan. Returns a display line per route ({@code tripsCross}) and, in per cent, the saving along
-     * the corridor ({@code gainC}), the cost across it ({@code riseC}), the cost for all trips ({@code overallC})
-     * and the advantage over each lesser plan ({@code leadCA}).
-     * {@code effectWithout} is published next to the effect measured later.
+     * Returns the plan's next period. For the present, it begins now and lasts for the property {@code validity}. A trial
+     * leaves out every second day, so that there are days to compare with.
      */
-    Map<String, Object> compare(TwinJobContext context) {
-        List<Outcome> outcomes = forecasts.compare(context.subject(), context.duration("horizon"));
-        if (outcomes.size() != Plan.values().length || !outcomes.stream().allMatch(TrafficPlanHandler::isComparable)) {
-            Map<String, Object> variables = new HashMap<>(Map.of("forecast", "none"));
-            variables.put("effectWithout", null); // clear the stale value of an earlier comparison
-            return variables;
+    Map<String, Object> schedule(TwinJobContext context) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        ReadingWindow next = context.dailyPeriod()
+                .flatMap(period -> period.after(now, zone)
+                        .skip(context.text("verdict").equals("trial") ? 1 : 0)
+                        .findFirst())
+                .orElseGet(() -> new ReadingWindow(now, now.plus(context.duration("validity"))));
+        return Map.of("periodStart", format(next.from()), "periodEnd", format(next.until()));
+    }
+
+    private String format(Instant time) {
+        return time.atZone(zone).toOffsetDateTime().toString();
+    }
+
+    private static ReadingWindow period(TwinJobContext context) {
+        return new ReadingWindow(context.time("periodStart"), context.time("periodEnd"));
+    }
+
+    /** Sends nothing if the period is over, the model's files have changed, or another case's plan is in force. */
+    synchronized Map<String, Object> apply(TwinJobContext context) {
+        TrafficModel model = loadModel();
+        ForecastDocument forecast = forecasts
+                .find(Actor.TWIN, context.requireText("forecastHash"))
+                .orElseThrow(() -> new IllegalStateException("the journal does not hold this case's forecast"))
+                .resultNow();
+        if (!forecast.modelHashes().equals(model.fileHashes())) {
+            return commands.recordRefusal(context, "model-changed", "");
         }
-        Outcome baseline = outcomes.getFirst();
-        Map<String, Object> variables =
-                new HashMap<>(Map.of("forecast", "made", "effectWithout", TwinJobContext.round(baseline.corridor())));
-        variables.put("tripsCorridor", formatTrips(outcomes, Outcome::corridor));
-        variables.put("tripsCross", formatTrips(outcomes, Outcome::cross));
-        variables.put("tripsOverall", formatTrips(outcomes, Outcome::overall));
-        variables.put("tripsBus", formatTrips(outcomes, Outcome::bus));
-        for (Outcome outcome : outcomes.subList(1, outcomes.size())) {
-            double gain = percentSaved(baseline.corridor(), outcome.corridor(), baseline);
-            double rise = TwinJobContext.round(100 * outcome.cross() / baseline.cross() - 100);
-            variables.put("gain" + outcome.plan(), gain);
-            variables.put("rise" + outcome.plan(), rise);
-            // Rounded up, so that the smallest loss counts as one.
-            variables.put(
-                    "overall" + outcome.plan(),
-                    Math.ceil(1000 * (outcome.overall() - baseline.overall()) / baseline.overall()) / 10 + 0.0);
-            for (Outcome lesser : outcomes.subList(1, outcome.plan().ordinal())) {
-                variables.put(
-                        "lead" + outcome.plan() + lesser.plan(),
-                        percentSaved(lesser.corridor(), outcome.corridor(), baseline));
-            }
+        TrafficPlan plan = forecast.findAlternative(context.requireText("planHash"))
+                .orElseThrow(() -> new IllegalStateException("the forecast does not hold this case's plan"))
+                .plan();
+        new SignalPlanValidator(model.network()).requireSafe(plan);
+        if (!model.findDiversions(readModel.now()).containsAll(plan.diversions())) {
+            return commands.recordRefusal(context, "diversion-changed", "");
         }
-        return variables;
-    }
-
-    /** Lists a route's travel time without measures, then under each plan. The text suits every language. */
-    private static String formatTrips(List<Outcome> outcomes, ToDoubleFunction<Outcome> route) {
-        double baseline = route.applyAsDouble(outcomes.getFirst());
-        StringJoiner line = new StringJoiner(" · ", String.format(Locale.ROOT, "%.0f s → ", baseline), "");
-        for (Outcome outcome : outcomes.subList(1, outcomes.size())) {
-            double seconds = route.applyAsDouble(outcome);
-            String change =
-                    baseline > 0 ? String.format(Locale.ROOT, " (%+.1f%%)", 100 * seconds / baseline - 100) : "";
-            line.add(String.format(Locale.ROOT, "%s: %.0f s%s", outcome.plan(), seconds, change));
+        Optional<String> rival = lastCommands()
+                .filter(command -> !command.caseNumber().equals(context.caseNumber()) && mayBeInForce(command))
+                .map(DeviceCommand::caseNumber)
+                .findFirst();
+        if (rival.isPresent()) {
+            return commands.recordRefusal(context, "other-plan", rival.get());
         }
-        return line.toString();
+        Instant until = period(context).until();
+        List<DesiredSetting> settings = until.isAfter(clock.instant()) ? toSettings(plan, model, until) : List.of();
+        return commands.recordResults(context, commands.issue(context, settings), false);
     }
 
-    private static double percentSaved(double from, double to, Outcome baseline) {
-        return TwinJobContext.round(100 * (from - to) / baseline.corridor());
+    /** Signals that keep their timings get no command. */
+    private static List<DesiredSetting> toSettings(TrafficPlan plan, TrafficModel model, Instant until) {
+        String hash = plan.hash();
+        return Stream.concat(
+                        plan.programs().stream()
+                                .filter(program -> !model.network().currentPlan().programs().contains(program))
+                                .map(program -> new DesiredSetting(
+                                        TrafficModel.signalId(program),
+                                        CityVocabulary.PROGRAMME,
+                                        PlanCommand.of(hash, until, program.toTimings()).toValue(),
+                                        false)),
+                        plan.diversions().stream()
+                                .map(diversion -> new DesiredSetting(
+                                        diversion.sign(),
+                                        CityVocabulary.MESSAGE,
+                                        PlanCommand.of(hash, until, PlanCommand.DIVERT).toValue(),
+                                        false)))
+                .toList();
     }
 
-    private static boolean isComparable(Outcome outcome) {
-        return outcome.corridor() > 0 && outcome.cross() > 0;
+    private boolean mayBeInForce(DeviceCommand command) {
+        return PlanCommand.parse(command.value())
+                .filter(plan -> plan.until().isAfter(clock.instant()))
+                .isPresent();
     }
 
-    Map<String, Object> apply(TwinJobContext context) {
-        List<DeviceCommand> issued = switchTo(context, Plan.valueOf(context.requireText("plan")));
-        Map<String, Object> variables = commands.recordResults(context, issued, false);
-        variables.put(
-                "signalsFailed",
-                issued.stream()
-                        .filter(command -> DeviceCommandIssuer.hasFailed(command)
-                                && command.attribute().equals(CityVocabulary.PROGRAMME))
-                        .count());
-        return variables;
-    }
-
-    Map<String, Object> revert(TwinJobContext context) {
-        return commands.recordResults(context, switchTo(context, Plan.NONE), true);
-    }
-
-    /** Returns whether any device on the corridor may be out of its normal state, due to any case. */
-    boolean hasActiveMeasures(TwinJobContext context) {
-        return !requiredSettings(context, graph.findAffected(context.subject()), Plan.NONE)
-                .isEmpty();
-    }
-
-    private List<DeviceCommand> switchTo(TwinJobContext context, Plan plan) {
-        Map<String, List<String>> affected = graph.findAffected(context.subject());
-        if (affected.getOrDefault(CityVocabulary.SIGNAL, List.of()).isEmpty()) {
-            throw new IllegalStateException("the twin knows no signal on this corridor");
-        }
-        return commands.issue(context, requiredSettings(context, affected, plan));
-    }
-
-    private List<DesiredSetting> requiredSettings(
-            TwinJobContext context, Map<String, List<String>> affected, Plan plan) {
+    /** Returns the newest command to each signal, sign and bus line. */
+    private Stream<DeviceCommand> lastCommands() {
         return TrafficControl.ALL.stream()
-                .flatMap(control -> affected.getOrDefault(control.type(), List.of()).stream()
-                        .map(device -> new DesiredSetting(
-                                device,
-                                control.attribute(),
-                                control.valueFor(plan),
-                                control.valueFor(plan).equals(control.defaultValue()))))
+                .flatMap(control -> readModel.now().ofType(control.type()).stream()
+                        .flatMap(device -> Stream.ofNullable(
+                                readModel.now().desired(device.id()).get(control.attribute()))));
+    }
+
+    /** Returns to normal each device whose last command is this case's, unless it has reported that it is. */
+    Map<String, Object> revert(TwinJobContext context) {
+        List<DesiredSetting> settings = lastCommands()
+                .filter(command -> command.caseNumber().equals(context.caseNumber()))
+                .flatMap(command -> readModel.now().entity(command.device()).flatMap(TrafficControl::of).stream()
+                        .map(control ->
+                                new DesiredSetting(command.device(), control.attribute(), control.normalValue(), true)))
                 .filter(setting -> commands.isNeeded(context, setting))
                 .toList();
+        return commands.recordResults(context, commands.issue(context, settings), true);
+    }
+
+    /**
+     * Returns the number of {@code periods} in which all devices confirmed the plan, and the bounds of its
+     * {@link PlanEffect}. Both bounds are 0 if it cannot be measured.
+     */
+    Map<String, Object> measureEffect(TwinJobContext context) {
+        ReadingWindow last = period(context);
+        Duration length = Duration.between(last.from(), last.until());
+        List<ReadingWindow> planned = readModel.commands(context.caseNumber()).stream()
+                .filter(command -> command.stage().isFinal())
+                .flatMap(command -> PlanCommand.parse(command.value()).stream()
+                        .map(plan -> Map.entry(plan.until(), !DeviceCommandIssuer.hasFailed(command))))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Boolean::logicalAnd))
+                .entrySet()
+                .stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .map(until -> ReadingWindow.before(until, length))
+                .toList();
+        Optional<PlanEffect> effect = PlanEffect.measure(new TrafficHistory(loadModel(), readModel), planned, zone);
+        Map<String, Object> variables = new HashMap<>(Map.of(
+                "periods", (long) planned.size(),
+                "comparablePeriods", (long) effect.map(PlanEffect::comparable).orElse(0),
+                "bestMeasured", TwinJobContext.round(effect.map(PlanEffect::bestChange).orElse(0.0)),
+                "worstMeasured", TwinJobContext.round(effect.map(PlanEffect::worstChange).orElse(0.0))));
+        effect.ifPresent(it -> variables.putAll(
+                TwinJobContext.effectVariables(CityVocabulary.ROAD_TIME, it.without(), it.with())));
+        return variables;
+    }
+
+    private TrafficModel loadModel() {
+        try {
+            return forecasts.loadModel();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the traffic model cannot be read: " + e.getMessage(), e);
+        }
     }
 }

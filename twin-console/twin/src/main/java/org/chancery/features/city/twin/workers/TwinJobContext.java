@@ -1,5 +1,8 @@
 package org.chancery.features.city.twin.workers;
 
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import org.chancery.features.city.traffic.DailyPeriod;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +47,18 @@ record TwinJobContext(Job job) {
 
     Optional<Number> number(String variable) {
         return job.variables().get(variable) instanceof Number number ? Optional.of(number) : Optional.empty();
+    }
+
+    /** Parses a variable such as {@code 2027-01-04T07:00+08:00}. */
+    Instant time(String variable) {
+        return OffsetDateTime.parse(requireText(variable)).toInstant();
+    }
+
+    /** Reads the variables {@code days}, {@code from} and {@code hours}; empty if the case has no {@code days}. */
+    Optional<DailyPeriod> dailyPeriod() {
+        return Optional.of(text("days"))
+                .filter(days -> !days.isEmpty())
+                .map(days -> DailyPeriod.parse(days, requireText("from"), requireText("hours")));
     }
 
     String property(String name) {

@@ -3,10 +3,9 @@ package org.chancery.demo.town;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.demo.town.SimulatedCity.Trip;
 
 /** The city's road traffic, advanced one second at a time. Not thread-safe. */
-sealed interface TrafficModel extends AutoCloseable permits SumoTraffic, RecordedTraffic {
+sealed interface TrafficSource extends AutoCloseable permits SumoTraffic, RecordedTraffic {
 
     void step();
 
@@ -15,11 +14,6 @@ sealed interface TrafficModel extends AutoCloseable permits SumoTraffic, Recorde
 
     /** @return empty if the value was applied, otherwise a reason code */
     Optional<String> set(String device, String value);
-
-    List<Trip> trips(String corridor);
-
-    /** @return empty if this model cannot be forked */
-    Optional<SumoRun.Snapshot> save(String file);
 
     @Override
     void close();

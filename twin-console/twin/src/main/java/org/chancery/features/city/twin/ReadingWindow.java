@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.workers;
+package org.chancery.features.city.twin;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -6,41 +6,37 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
-import org.chancery.features.city.twin.CityEntity;
-import org.chancery.features.city.twin.ReadingQuality;
-import org.chancery.features.city.twin.SensorReading;
-import org.chancery.features.city.twin.TwinReadModel;
 
 /** A range {@code [from, until)} of the twin's time, with queries for its readings. */
-record ReadingWindow(Instant from, Instant until) {
+public record ReadingWindow(Instant from, Instant until) {
 
     private static final int MAX_READINGS = 100_000;
 
-    static ReadingWindow before(Instant end, Duration length) {
+    public static ReadingWindow before(Instant end, Duration length) {
         return new ReadingWindow(end.minus(length), end);
     }
 
     /** Returns the most recent range, including the current instant. */
-    static ReadingWindow last(Duration length, Clock clock) {
+    public static ReadingWindow last(Duration length, Clock clock) {
         return before(clock.instant().plusMillis(1), length);
     }
 
-    ReadingWindow notBefore(Instant start) {
+    public ReadingWindow notBefore(Instant start) {
         return start.isAfter(from) ? new ReadingWindow(start, until) : this;
     }
 
-    List<SensorReading> readings(TwinReadModel readModel, String device, String attribute) {
+    public List<SensorReading> readings(TwinReadModel readModel, String device, String attribute) {
         return readModel.readings(device, attribute, from, until, MAX_READINGS);
     }
 
-    Stream<SensorReading> trustedNumbers(TwinReadModel readModel, CityEntity device, String attribute) {
+    public Stream<SensorReading> trustedNumbers(TwinReadModel readModel, CityEntity device, String attribute) {
         return readings(readModel, device.id(), attribute).stream()
                 .filter(reading -> reading.quality() == ReadingQuality.TRUSTED)
                 .filter(reading -> reading.number().isPresent());
     }
 
     /** Returns the mean of the trusted readings; empty if there are none. */
-    OptionalDouble mean(TwinReadModel readModel, CityEntity device, String attribute) {
+    public OptionalDouble mean(TwinReadModel readModel, CityEntity device, String attribute) {
         return trustedNumbers(readModel, device, attribute)
                 .mapToDouble(reading -> reading.number().orElseThrow())
                 .average();

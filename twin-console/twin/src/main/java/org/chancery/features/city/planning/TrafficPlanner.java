@@ -1,5 +1,10 @@
 package org.chancery.features.city.planning;
 
+import java.util.HashSet;
+import java.util.Collections;
+import org.chancery.features.city.planning.DemandModel.Run;
+import org.chancery.features.city.planning.TrafficForecast.Alternative;
+import org.springframework.util.FileSystemUtils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,16 +24,13 @@ import org.chancery.features.city.planning.DemandModel.PhaseId;
 import org.chancery.features.city.planning.SignalProgram.Phase;
 
 /**
- * Proposes signal timings for the period of some turning counts. It fits a demand to the counts, generates safe plans,
- * and simulates each beside the timings in use. It changes no signal. The same inputs give the same advice.
+ * Fits a demand to the counts, and simulates each alternative beside things as they are. The same inputs give the same
+ * forecast.
  */
-public record SignalPlanner(SumoInstallation sumo, SignalNetwork network) {
+record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements TrafficForecaster {
 
     /** The share of the approaches that the model must reproduce. */
-    public static final double MIN_FIT = 0.85;
-
-    /** A smaller gain is within the error of a forecast from counts. */
-    public static final double MIN_GAIN_PERCENT = 5;
+    private static final double MIN_FIT = 0.85;
 
     /** The model is gridlocked if a larger share of its trips is stuck. */
     private static final double MAX_STUCK_SHARE = 0.02;
@@ -45,112 +47,111 @@ public record SignalPlanner(SumoInstallation sumo, SignalNetwork network) {
     /** Fixed greens, in percent of the mean under actuated control. The margin absorbs random arrivals. */
     private static final List<Integer> MARGINS = List.of(110, 120, 140);
 
-    /** What the signal controllers can do. */
-    public enum Controllers {
-        FIXED_TIME,
-        ACTUATED
+    private static final Comparator<Alternative> BEST_FIRST =
+            Comparator.comparingDouble(alternative -> alternative.percent().mean());
+
+    /** A model that reproduces the counts, with its runs under the timings in use. */
+    private record FittedModel(DemandModel model, double fit, List<Run> baseline) {}
+
+    @Override
+    public TrafficForecast forecastPlans(
+            TurningCounts counts, Controllers controllers, List<Obstruction> obstructions, List<Diversion> diversions)
+            throws IOException {
+        return withModel(counts, fitted -> {
+            DemandModel model = fitted.model;
+            model.setObstructions(obstructions);
+            List<Run> baseline = obstructions.isEmpty() ? fitted.baseline : model.simulate(network.currentPlan());
+            List<Alternative> alternatives = new ArrayList<>();
+            for (TrafficPlan plan : generatePlans(model, controllers)) {
+                alternatives.add(Alternative.of(plan, model.simulate(plan), baseline));
+            }
+            if (!diversions.isEmpty()) {
+                TrafficPlan best = Collections.min(alternatives, BEST_FIRST).plan();
+                for (TrafficPlan timings : List.of(network.currentPlan(), best)) {
+                    TrafficPlan plan = timings.withDiversions(diversions);
+                    alternatives.add(Alternative.of(plan, model.simulate(plan), baseline));
+                }
+            }
+            alternatives.sort(BEST_FIRST);
+            return new TrafficForecast(fitted.fit, Run.meanTrips(baseline), List.copyOf(alternatives));
+        });
     }
 
-    public sealed interface Advice {
-
-        /** Returns the share of the approaches at which the model reproduces the counts, from 0 to 1. */
-        double fit();
-    }
-
-    /** @param gridlocked whether traffic in the model comes to a standstill, which the counted traffic did not */
-    public record NoForecast(double fit, boolean gridlocked) implements Advice {}
-
-    /** @param forecasts the best first */
-    public record Forecasts(double fit, TripStatistics current, List<Forecast> forecasts) implements Advice {
-
-        /** Returns the best plan that is worth trying; empty if the timings in use should stay. */
-        public Optional<Forecast> recommended() {
-            return forecasts.stream()
-                    .filter(forecast -> forecast.change() <= -MIN_GAIN_PERCENT
-                            && forecast.worstChange() < 0
-                            && forecast.trips().unfinished() <= current.unfinished())
-                    .findFirst();
+    @Override
+    public TrafficForecast forecastObstruction(TurningCounts counts, Obstruction obstruction) throws IOException {
+        if (counts.turns().stream().noneMatch(turn -> List.of(turn.from(), turn.to()).contains(obstruction.edge()))) {
+            throw new PlanningException("uncounted-road", obstruction.edge());
         }
+        return withModel(counts, fitted -> {
+            fitted.model.setObstructions(List.of(obstruction));
+            TrafficPlan plan = network.currentPlan();
+            return new TrafficForecast(
+                    fitted.fit,
+                    Run.meanTrips(fitted.baseline),
+                    List.of(Alternative.of(plan, fitted.model.simulate(plan), fitted.baseline)));
+        });
     }
 
-    /**
-     * Changes of the mean trip time are in percent, and a gain is negative.
-     *
-     * @param bestChange that of the most favourable seed
-     */
-    public record Forecast(
-            SignalPlan plan, TripStatistics trips, double change, double bestChange, double worstChange) {}
+    private interface ModelTask {
 
-    /**
-     * @param directory an empty one for SUMO's files, which the caller deletes
-     * @throws PlanningException if an approach with one of the {@link SignalNetwork#turnsToCount} has no count
-     */
-    public Advice advise(TurningCounts counts, Controllers controllers, Path directory) throws IOException {
+        TrafficForecast run(FittedModel fitted) throws IOException;
+    }
+
+    private TrafficForecast withModel(TurningCounts counts, ModelTask task) throws IOException {
         Set<String> uncounted =
                 network.turnsToCount().stream().map(Turn::from).collect(Collectors.toCollection(TreeSet::new));
         counts.turns().forEach(turn -> uncounted.remove(turn.from()));
         if (!uncounted.isEmpty()) {
             throw new PlanningException("uncounted", String.join(", ", uncounted));
         }
-        DemandModel model = new DemandModel(sumo, network, counts, Files.createDirectories(directory));
-        double fit = model.measureFit();
-        if (fit < MIN_FIT) {
-            return new NoForecast(fit, false);
-        }
-        List<TripStatistics> baseline = simulateHeaviestFlowingTraffic(model);
-        if (baseline.isEmpty()) {
-            return new NoForecast(fit, true);
-        }
-        TripStatistics current = TripStatistics.mean(baseline);
-        List<Forecast> forecasts = new ArrayList<>();
-        for (SignalPlan plan : generatePlans(model, controllers)) {
-            List<String> unsafe = new SignalPlanValidator(network).findUnsafeSignals(plan);
-            if (!unsafe.isEmpty()) {
-                throw new IllegalStateException("The generated plan " + plan.name() + " is unsafe at " + unsafe);
+        Path directory = Files.createTempDirectory("chancery-forecast");
+        try {
+            DemandModel model = new DemandModel(sumo, network, counts, directory);
+            double fit = model.measureFit();
+            if (fit < MIN_FIT) {
+                throw new PlanningException("unfit", (int) (100 * fit));
             }
-            List<TripStatistics> runs = model.simulate(plan);
-            DoubleSummaryStatistics changes = IntStream.range(0, runs.size())
-                    .mapToDouble(seed -> runs.get(seed).changeFrom(baseline.get(seed)))
-                    .summaryStatistics();
-            TripStatistics mean = TripStatistics.mean(runs);
-            forecasts.add(new Forecast(plan, mean, mean.changeFrom(current), changes.getMin(), changes.getMax()));
+            return task.run(new FittedModel(model, fit, simulateHeaviestFlowingTraffic(model)));
+        } finally {
+            FileSystemUtils.deleteRecursively(directory);
         }
-        forecasts.sort(Comparator.comparingDouble(Forecast::change));
-        return new Forecasts(fit, current, List.copyOf(forecasts));
     }
 
-    /** Leaves the model at that level of traffic. Returns an empty list if it is gridlocked at every level. */
-    private List<TripStatistics> simulateHeaviestFlowingTraffic(DemandModel model) throws IOException {
+    /** Leaves the model at that level of traffic. */
+    private List<Run> simulateHeaviestFlowingTraffic(DemandModel model) throws IOException {
         for (double extra : EXTRA_TRAFFIC) {
             model.setExtraTraffic(extra);
-            List<TripStatistics> runs = model.simulate(network.currentPlan());
+            List<Run> runs = model.simulate(network.currentPlan());
             double shortest =
-                    runs.stream().mapToDouble(TripStatistics::seconds).min().orElseThrow();
+                    runs.stream().mapToDouble(run -> run.trips().seconds()).min().orElseThrow();
             if (runs.stream()
+                    .map(Run::trips)
                     .allMatch(run -> run.unfinished() + run.teleports() <= MAX_STUCK_SHARE * run.trips()
                             && run.seconds() <= MAX_SLOWDOWN * shortest)) {
                 return runs;
             }
         }
-        return List.of();
+        throw new PlanningException("gridlocked", "");
     }
 
-    private List<SignalPlan> generatePlans(DemandModel model, Controllers controllers) throws IOException {
-        List<SignalPlan> actuated = EXTENSIONS.stream().map(this::actuated).toList();
+    private List<TrafficPlan> generatePlans(DemandModel model, Controllers controllers) throws IOException {
+        List<TrafficPlan> actuated = EXTENSIONS.stream().map(this::actuated).toList();
         Map<PhaseId, Double> needed = model.measurePhases(actuated.getLast());
-        List<SignalPlan> plans = new ArrayList<>(controllers == Controllers.ACTUATED ? actuated : List.of());
+        List<TrafficPlan> plans = new ArrayList<>(controllers == Controllers.ACTUATED ? actuated : List.of());
         MARGINS.forEach(margin -> plans.add(fixed(needed, margin)));
-        return plans;
+        plans.forEach(new SignalPlanValidator(network)::requireSafe);
+        Set<List<SignalProgram>> seen = new HashSet<>();
+        return plans.stream().filter(plan -> seen.add(plan.programs())).toList(); // bounds can make two plans equal
     }
 
-    private SignalPlan actuated(int percent) {
+    private TrafficPlan actuated(int percent) {
         return createPlan(
                 "actuated-" + percent,
                 (_, phase) -> phase.duration() * percent / 100.0,
                 (phase, max) -> new Phase(phase.state(), Math.min(phase.duration(), max), phase.min(), max));
     }
 
-    private SignalPlan fixed(Map<PhaseId, Double> needed, int percent) {
+    private TrafficPlan fixed(Map<PhaseId, Double> needed, int percent) {
         return createPlan(
                 "fixed-" + percent,
                 (id, phase) -> needed.getOrDefault(id, (double) phase.duration()) * percent / 100,
@@ -161,9 +162,9 @@ public record SignalPlanner(SumoInstallation sumo, SignalNetwork network) {
      * Gives each green the longest duration that is wanted, within its bounds. If the cycle would be too long, all
      * greens give up the same share of their time above the minimum.
      */
-    private SignalPlan createPlan(
+    private TrafficPlan createPlan(
             String name, ToDoubleBiFunction<PhaseId, Phase> wanted, BiFunction<Phase, Integer, Phase> withLongest) {
-        return new SignalPlan(
+        return new TrafficPlan(
                 name,
                 network.programs().stream()
                         .map(current -> {

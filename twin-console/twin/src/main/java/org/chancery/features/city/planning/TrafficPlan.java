@@ -5,11 +5,23 @@ import java.util.Locale;
 import org.chancery.features.city.planning.SignalProgram.Phase;
 import org.chancery.ledger.Sha256;
 
-/** Timings for all signals of a network: fixed ones, or bounds within which the controllers follow their detectors. */
-public record SignalPlan(String name, List<SignalProgram> programs) {
+/**
+ * Timings for all signals of a network, and the diversions to show with them. Timings are fixed, or are bounds within
+ * which the controllers follow their detectors.
+ */
+public record TrafficPlan(String name, List<SignalProgram> programs, List<Diversion> diversions) {
 
-    public SignalPlan {
+    public TrafficPlan {
         programs = List.copyOf(programs);
+        diversions = List.copyOf(diversions);
+    }
+
+    public TrafficPlan(String name, List<SignalProgram> programs) {
+        this(name, programs, List.of());
+    }
+
+    TrafficPlan withDiversions(List<Diversion> shown) {
+        return new TrafficPlan(name + "-divert", programs, shown);
     }
 
     /** Returns whether any signal needs a controller that follows detectors. */
@@ -17,19 +29,17 @@ public record SignalPlan(String name, List<SignalProgram> programs) {
         return programs.stream().anyMatch(SignalProgram::isActuated);
     }
 
-    /** Returns the plan as a SUMO additional file. Equal plans give equal text. */
+    /** Returns the timings as a SUMO additional file. Equal plans give equal text. */
     public String toXml() {
         StringBuilder xml = new StringBuilder("<additional>\n");
         for (SignalProgram program : programs) {
-            xml.append(String.format(
-                    Locale.ROOT,
+            xml.append(SumoXml.format(
                     "  <tlLogic id=\"%s\" type=\"%s\" programID=\"chancery\" offset=\"%d\">\n",
-                    SumoXml.escape(program.signal()),
+                    program.signal(),
                     program.isActuated() ? "actuated" : "static",
                     program.offset()));
             for (Phase phase : program.phases()) {
-                xml.append(String.format(
-                        Locale.ROOT,
+                xml.append(SumoXml.format(
                         "    <phase state=\"%s\" duration=\"%d\" minDur=\"%d\" maxDur=\"%d\"/>\n",
                         phase.state(),
                         phase.duration(),
@@ -41,8 +51,10 @@ public record SignalPlan(String name, List<SignalProgram> programs) {
         return xml.append("</additional>\n").toString();
     }
 
-    /** Returns the SHA-256 of {@link #toXml}, in hex. It names the plan's version. */
+    /** Returns the plan's version: the SHA-256, in hex, of {@link #toXml} followed by a line for each diversion. */
     public String hash() {
-        return Sha256.hex(toXml());
+        return Sha256.hex(diversions.stream()
+                .map(diversion -> diversion.sign() + " " + String.join(" ", diversion.edges()) + "\n")
+                .reduce(toXml(), String::concat));
     }
 }
