@@ -1,7 +1,5 @@
 package org.chancery.perf.city;
 
-import org.chancery.features.city.planning.TripStatistics;
-import org.chancery.features.city.twin.ReadingSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.demo.town.FaultInjection;
@@ -22,11 +19,11 @@ import org.chancery.demo.town.SimulationSetup;
 import org.chancery.demo.town.SyntheticCity;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.alerts.AlertService.Alert;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityCaseService.Effect;
+import org.chancery.features.city.planning.TripStatistics;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
+import org.chancery.features.city.twin.ReadingSource;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 

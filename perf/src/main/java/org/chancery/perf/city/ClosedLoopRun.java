@@ -1,15 +1,10 @@
 package org.chancery.perf.city;
 
-import org.chancery.features.city.twin.TrafficModelFiles;
-import org.chancery.features.city.twin.DeviceCommand;
-import org.chancery.features.city.twin.CaseArtifact;
-import org.chancery.features.city.planning.TrafficForecast;
-import java.time.LocalTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +25,11 @@ import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
+import org.chancery.features.city.planning.TrafficForecast;
+import org.chancery.features.city.twin.CaseArtifact;
+import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.NgsiService;
+import org.chancery.features.city.twin.TrafficModelFiles;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.node.TwinNode;
@@ -52,7 +51,8 @@ final class ClosedLoopRun implements AutoCloseable {
             new Actor("p-operator", "city", Set.of(Actor.Role.CITY_OPERATOR, Actor.Role.CLERK), Set.of("city"));
 
     /** The steps at which a traffic case waits for a timer or an operator. */
-    private static final Set<String> WAIT_STATES = Set.of("approve", "noPlan", "scheduled", "inForce", "review", "mend");
+    private static final Set<String> WAIT_STATES =
+            Set.of("approve", "noPlan", "scheduled", "inForce", "review", "mend");
 
     /** What the operator answers, by step. */
     private static final Map<String, Map<String, Object>> ANSWERS = Map.of(
@@ -80,19 +80,25 @@ final class ClosedLoopRun implements AutoCloseable {
     }
 
     /** @param model with one, no rule watches the devices, which would be reported as silent whenever the clock jumps */
-    ClosedLoopRun(SimulationSetup setup, Optional<TrafficModelFiles> model, Path directory) throws InterruptedException {
+    ClosedLoopRun(SimulationSetup setup, Optional<TrafficModelFiles> model, Path directory)
+            throws InterruptedException {
         ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 new EngineConfig.Database.H2(directory.resolve("engine")),
                 clock.inOfficeZone(),
-                ShippedPacks.bundlesFor("city", LegalClock.china()).stream().filter(pack -> model.isEmpty() || pack.resources().containsKey("ctt.bpmn")).toList(),
+                ShippedPacks.bundlesFor("city", LegalClock.china()).stream()
+                        .filter(pack -> model.isEmpty() || pack.resources().containsKey("ctt.bpmn"))
+                        .toList(),
                 Map.of(),
                 true);
         engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys());
         engine.onChange(() -> changed.set(true));
         twin = TwinNode.start(
-                new TwinConfig(directory.resolve("twin"), clock.inOfficeZone()).withSimulation(setup).withTrafficModel(model), engine);
+                new TwinConfig(directory.resolve("twin"), clock.inOfficeZone())
+                        .withSimulation(setup)
+                        .withTrafficModel(model),
+                engine);
         while (!twin.ingest().status().accepting()) {
             Thread.sleep(50);
         }
@@ -156,7 +162,7 @@ final class ClosedLoopRun implements AutoCloseable {
             if (pending.equals(List.of(DeviceCommand.Stage.APPLIED))) {
                 city().steps(1, clock::tick);
             }
-            Thread.sleep(200);
+            Thread.sleep(isAt("forecast") ? 2_000 : 100);
         }
     }
 
@@ -183,7 +189,11 @@ final class ClosedLoopRun implements AutoCloseable {
 
     /** Returns what the form of a case's task shows. */
     Map<String, Object> readTask(String number) {
-        return engine.tasks().open(OPERATOR, engine.tasks().inbox(OPERATOR, number).getFirst().id()).values();
+        return engine.tasks()
+                .open(
+                        OPERATOR,
+                        engine.tasks().inbox(OPERATOR, number).getFirst().id())
+                .values();
     }
 
     Optional<TrafficForecast> findForecast(String number) {

@@ -62,7 +62,9 @@ public final class NetworkBench {
     private NetworkBench(Options options, Path directory) throws IOException {
         this.options = options;
         this.directory = directory;
-        modelFiles = options.files.stream().filter(file -> !file.toString().endsWith(".rou.xml")).toList();
+        modelFiles = options.files.stream()
+                .filter(file -> !file.toString().endsWith(".rou.xml"))
+                .toList();
         network = SignalNetwork.read(modelFiles);
         ScenarioPeriod period = ScenarioPeriod.of(options.files);
         length = Duration.ofSeconds(period.end() - period.start());
@@ -88,11 +90,16 @@ public final class NetworkBench {
             Instant morning = node.now();
             node.fastForward(length.plusMinutes(1));
             String number = node.openCase(Map.of(
-                    CityCaseService.SUBJECT, TrafficModel.signalId(network.programs().getFirst()),
-                    "rule", "manual",
-                    "days", "weekdays",
-                    "from", node.timeOfDay(morning),
-                    "hours", String.valueOf(length.toMinutes() / 60.0)));
+                    CityCaseService.SUBJECT,
+                    TrafficModel.signalId(network.programs().getFirst()),
+                    "rule",
+                    "manual",
+                    "days",
+                    "weekdays",
+                    "from",
+                    node.timeOfDay(morning),
+                    "hours",
+                    String.valueOf(length.toMinutes() / 60.0)));
             node.awaitIdle();
             Optional<TrafficForecast> forecast = node.findForecast(number);
             if (forecast.isEmpty()) {
@@ -100,17 +107,26 @@ public final class NetworkBench {
                 return;
             }
             System.out.printf(
-                    "The model fits %.0f %% of %d counted approaches%n", 100 * forecast.get().fit(), countedEdges().size());
+                    "The model fits %.0f %% of %d counted approaches%n",
+                    100 * forecast.get().fit(), countedEdges().size());
+            forecast.get().overloadedRoads().forEach(edge -> System.out.println("Overloaded: " + edge));
             List<TripStatistics> baseline = scenario.simulate(options.files, Optional.empty());
             if (forecast.get().recommended().isEmpty()) {
                 System.out.println("No plan is proposed, so nothing changes");
             } else {
                 Alternative proposed = forecast.get().recommended().orElseThrow();
-                System.out.printf("Proposed: %s, forecast %+.1f %%%n", proposed.plan().name(), proposed.percent().mean());
+                System.out.printf(
+                        "Proposed: %s, forecast %+.1f %%%n",
+                        proposed.plan().name(), proposed.percent().mean());
                 report("as commanded", baseline, runDays(node, morning, options.files));
                 if (options.blockedLane) {
-                    List<Path> blocked = Stream.concat(options.files.stream(), Stream.of(scenario.blockBusiestLane(network))).toList();
-                    report("blocked lane", scenario.simulate(blocked, Optional.empty()), runDays(node, morning, blocked));
+                    List<Path> blocked = Stream.concat(
+                                    options.files.stream(), Stream.of(scenario.blockBusiestLane(network)))
+                            .toList();
+                    report(
+                            "blocked lane",
+                            scenario.simulate(blocked, Optional.empty()),
+                            runDays(node, morning, blocked));
                 }
             }
             checkLedger(node, number);
@@ -128,7 +144,8 @@ public final class NetworkBench {
                 throw new IllegalStateException("The plan was not applied for a week");
             }
             node.answerTasks();
-            Instant start = morning.plus(Duration.ofDays(Duration.between(morning, node.now()).toDays() + 1));
+            Instant start = morning.plus(
+                    Duration.ofDays(Duration.between(morning, node.now()).toDays() + 1));
             node.city().restart(setup(days.size() + 1, files));
             node.jumpTo(start);
             node.fastForward(Duration.ofSeconds(1));
@@ -144,11 +161,19 @@ public final class NetworkBench {
     private void report(String name, List<TripStatistics> baseline, List<TripStatistics> planned) {
         TripStatistics without = TripStatistics.mean(baseline);
         TripStatistics with = TripStatistics.mean(planned);
-        DoubleSummaryStatistics seeds = baseline.stream().mapToDouble(TripStatistics::seconds).summaryStatistics();
+        DoubleSummaryStatistics seeds =
+                baseline.stream().mapToDouble(TripStatistics::seconds).summaryStatistics();
         double noise = 100 * (seeds.getMax() - seeds.getMin()) / 2 / seeds.getAverage();
         System.out.printf(
                 "%s: %.0f s without, %.0f s with: %+.1f %% (seeds differ by %.1f %%); unfinished %.1f and %.1f of %.0f trips%n",
-                name, without.seconds(), with.seconds(), with.changeFrom(without), noise, without.unfinished(), with.unfinished(), with.trips());
+                name,
+                without.seconds(),
+                with.seconds(),
+                with.changeFrom(without),
+                noise,
+                without.unfinished(),
+                with.unfinished(),
+                with.trips());
         if (with.changeFrom(without) > noise || with.unfinished() > without.unfinished()) {
             missedTargets.add(name + ": the plan does harm");
         }
@@ -158,7 +183,9 @@ public final class NetworkBench {
         List<DeviceCommand> commands = node.readModel().commands(number).stream()
                 .filter(command -> command.stage().isFinal())
                 .toList();
-        long confirmed = commands.stream().filter(it -> it.stage() == DeviceCommand.Stage.CONFIRMED).count();
+        long confirmed = commands.stream()
+                .filter(it -> it.stage() == DeviceCommand.Stage.CONFIRMED)
+                .count();
         System.out.printf("%s: %d of %d commands confirmed%n", number, confirmed, commands.size());
         if (confirmed < commands.size() || !node.conformanceFindings().isEmpty()) {
             missedTargets.add("a failed command, or a finding");
@@ -176,11 +203,17 @@ public final class NetworkBench {
                     alternative.plan().name(), expected.mean(), expected.best(), expected.worst(), real);
             rightSigns += real < 0 == expected.mean() < 0 ? 1 : 0;
         }
-        System.out.printf("The sign is right for %d of %d plans%n", rightSigns, forecast.alternatives().size());
+        System.out.printf(
+                "The sign is right for %d of %d plans%n",
+                rightSigns, forecast.alternatives().size());
     }
 
     private List<String> countedEdges() {
-        return network.turnsToCount().stream().map(Turn::from).distinct().sorted().toList();
+        return network.turnsToCount().stream()
+                .map(Turn::from)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Imports the network, and a detector for each road whose counts the planner asks for. */
@@ -189,7 +222,13 @@ public final class NetworkBench {
         List<String> rows = new ArrayList<>(List.of("type,id,observes,longitude,latitude,period"));
         for (String edge : countedEdges()) {
             String road = CityVocabulary.idFromKey(CityVocabulary.ROAD, edge);
-            Coordinate at = node.readModel().now().entity(road).orElseThrow().location().orElseThrow().getCoordinate();
+            Coordinate at = node.readModel()
+                    .now()
+                    .entity(road)
+                    .orElseThrow()
+                    .location()
+                    .orElseThrow()
+                    .getCoordinate();
             rows.add("Detector,%s,%s,%s,%s,30".formatted(rows.size(), road, at.x, at.y));
         }
         importFile(node, Files.write(directory.resolve("detectors.csv"), rows), "");

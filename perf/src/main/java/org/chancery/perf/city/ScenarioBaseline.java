@@ -42,12 +42,20 @@ record ScenarioBaseline(Path directory, ScenarioPeriod period, int seeds) {
                 (files.get(i).toString().endsWith(".rou.xml") ? routes : additional).add(i + ".xml");
             }
         }
-        Files.writeString(directory.resolve("plan.xml"), plan.map(TrafficPlan::toXml).orElse("<additional/>"));
+        Files.writeString(
+                directory.resolve("plan.xml"), plan.map(TrafficPlan::toXml).orElse("<additional/>"));
         additional.add("plan.xml");
         List<TripStatistics> runs = new ArrayList<>();
         for (int seed = 1; seed <= seeds; seed++) {
-            String options = "-n 0.xml -r %s -a %s --seed %d -b %d -e %d --collision.action none --vehroute-output routes.xml %s"
-                    .formatted(routes, additional, seed, period.start(), period.end() + DRAIN.toSeconds(), TripStatistics.OPTIONS);
+            String options =
+                    "-n 0.xml -r %s -a %s --seed %d -b %d -e %d --collision.action none --vehroute-output routes.xml %s"
+                            .formatted(
+                                    routes,
+                                    additional,
+                                    seed,
+                                    period.start(),
+                                    period.end() + DRAIN.toSeconds(),
+                                    TripStatistics.OPTIONS);
             SumoInstallation.find().orElseThrow().run("sumo", directory, options);
             runs.add(TripStatistics.read(directory));
         }
@@ -77,6 +85,10 @@ record ScenarioBaseline(Path directory, ScenarioPeriod period, int seeds) {
                         "<routes><vehicle id='obstacle' depart='%d' departPos='stop' departLane='first'><route edges='%s'/>"
                                 + "<stop lane='%s' endPos='%.1f' duration='%d'/>"
                                 + "<param key='has.tripinfo.device' value='false'/></vehicle></routes>",
-                        from, edge.key(), lane.key(), lane.length() / 2, BLOCKED_FOR.toSeconds()));
+                        from,
+                        edge.key(),
+                        lane.key(),
+                        lane.length() / 2,
+                        BLOCKED_FOR.toSeconds()));
     }
 }

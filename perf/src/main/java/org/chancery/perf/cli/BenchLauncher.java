@@ -1,6 +1,5 @@
 package org.chancery.perf.cli;
 
-import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +47,7 @@ import org.chancery.testkit.Tool;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -120,7 +120,8 @@ public final class BenchLauncher {
             @Option(names = "--blocked-lane") boolean blockedLane,
             @Option(names = "--all-plans") boolean allPlans)
             throws Exception {
-        return reportTargets(NetworkBench.run(new NetworkBench.Options(seeds, files, fixedTime, blockedLane, allPlans)));
+        return reportTargets(
+                NetworkBench.run(new NetworkBench.Options(seeds, files, fixedTime, blockedLane, allPlans)));
     }
 
     @Command

@@ -1,12 +1,9 @@
 package org.chancery.demo.town;
 
-import org.chancery.features.city.planning.TripStatistics;
-import org.chancery.features.city.twin.TrafficModelFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -15,11 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.features.city.api.DeviceService;
+import org.chancery.features.city.planning.TripStatistics;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.ReadingSource;
+import org.chancery.features.city.twin.TrafficModelFiles;
 import org.chancery.features.city.twin.TwinConfig;
 
 /**
@@ -116,19 +115,22 @@ public final class CitySimulation implements AutoCloseable {
     }
 
     private TrafficSource startTraffic() throws IOException {
-        String options = setup.live() ? "" : " " + TripStatistics.OPTIONS;
+        String options = setup.live() ? " --no-step-log" : " " + TripStatistics.OPTIONS;
         if (!setup.scenario().isEmpty()) {
             SumoLauncher launcher =
                     sumo.orElseThrow(() -> new IOException("a scenario needs SUMO (Debian: apt install sumo)"));
             return SumoTraffic.start(
-                    SumoNetwork.ofScenario(launcher, directory, setup.scenario(), layout),
-                    new ScenarioTrips(setup.seed()), options).countOnly(setup.countsOnly());
+                            SumoNetwork.ofScenario(launcher, directory, setup.scenario(), layout),
+                            new ScenarioTrips(setup.seed()),
+                            options)
+                    .countOnly(setup.countsOnly());
         }
         return sumo.isEmpty()
                 ? new RecordedTraffic()
                 : SumoTraffic.start(
                         TownNetworkWriter.build(sumo.get(), directory, layout.isEmpty() ? entities : layout),
-                        TrafficDemand.of(setup.seed(), setup.congested()), options);
+                        TrafficDemand.of(setup.seed(), setup.congested()),
+                        options);
     }
 
     public synchronized List<Report> step() {
@@ -169,8 +171,10 @@ public final class CitySimulation implements AutoCloseable {
     synchronized Optional<TrafficModelFiles> trafficModel() {
         if (model.isEmpty() && setup.scenario().isEmpty() && sumo.isPresent()) {
             try {
-                Path written = TownNetworkWriter.build(sumo.get(), directory.resolve("model"), List.of()).directory();
-                model = Optional.of(new TrafficModelFiles(List.of(written.resolve(TownNetworkWriter.NETWORK_FILE)), true));
+                Path written = TownNetworkWriter.build(sumo.get(), directory.resolve("model"), List.of())
+                        .directory();
+                model = Optional.of(
+                        new TrafficModelFiles(List.of(written.resolve(TownNetworkWriter.NETWORK_FILE)), true));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -1,7 +1,5 @@
 package org.chancery.demo.town;
 
-import java.util.TreeMap;
-import org.chancery.features.city.twin.PlanCommand;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -10,10 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
+import org.chancery.features.city.twin.PlanCommand;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TrafficControl;
 
@@ -42,7 +42,11 @@ final class DeviceSimulator {
     private final Map<String, Instant> planEnds = new TreeMap<>();
 
     DeviceSimulator(
-            long seed, List<CityEntity> entities, TrafficSource traffic, DeviceFaultInjector faults, Instant createdAt) {
+            long seed,
+            List<CityEntity> entities,
+            TrafficSource traffic,
+            DeviceFaultInjector faults,
+            Instant createdAt) {
         this.traffic = traffic;
         this.faults = faults;
         entities.stream().filter(CityGenerator::isDevice).forEach(it -> devices.put(it.id(), it));
@@ -126,7 +130,10 @@ final class DeviceSimulator {
                 .isPresent()) {
             Optional<String> refusal = traffic.set(id, value);
             if (refusal.isEmpty()) {
-                planEnds.compute(id, (_, _) -> PlanCommand.parse(value).map(PlanCommand::until).orElse(null));
+                planEnds.compute(
+                        id,
+                        (_, _) ->
+                                PlanCommand.parse(value).map(PlanCommand::until).orElse(null));
             }
             return refusal;
         }

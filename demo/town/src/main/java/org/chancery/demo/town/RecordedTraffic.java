@@ -1,6 +1,5 @@
 package org.chancery.demo.town;
 
-import org.chancery.features.city.twin.CityVocabulary;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
 
 /**
  * Loops one recorded cycle of SUMO traffic with an unmanaged jam, for machines without SUMO. The file is gzipped text:
@@ -70,7 +70,7 @@ public final class RecordedTraffic implements TrafficSource {
                 .toList();
         Map<String, StringBuilder> tracks = new TreeMap<>();
         Map<String, Map<String, Object>> last = new HashMap<>();
-        try (TrafficSource traffic = SumoTraffic.start(network, TrafficDemand.of(1, true), "")) {
+        try (TrafficSource traffic = SumoTraffic.start(network, TrafficDemand.of(1, true), " --no-step-log")) {
             for (int second = 0; second < TrafficDemand.CYCLE_SECONDS; second++, traffic.step()) {
                 for (CityEntity device : devices) {
                     if (second % CityGenerator.period(device) == 0) {

@@ -17,7 +17,8 @@ public record ScenarioPeriod(int start, int end) {
     /** Reads those files whose names end in {@code .rou.xml}. */
     public static ScenarioPeriod of(List<Path> files) throws IOException {
         DoubleSummaryStatistics times = new DoubleSummaryStatistics();
-        for (Path file : files.stream().filter(it -> it.toString().endsWith(".rou.xml")).toList()) {
+        for (Path file :
+                files.stream().filter(it -> it.toString().endsWith(".rou.xml")).toList()) {
             try (Stream<String> lines = Files.lines(file)) {
                 lines.flatMap(line -> DEPARTURE.matcher(line).results())
                         .forEach(match -> times.accept(Double.parseDouble(match.group(1))));
@@ -26,6 +27,7 @@ public record ScenarioPeriod(int start, int end) {
         return times.getCount() == 0
                 ? new ScenarioPeriod(0, 0)
                 : new ScenarioPeriod(
-                        QUARTER * (int) (times.getMin() / QUARTER), QUARTER * (int) Math.round(times.getMax() / QUARTER));
+                        QUARTER * (int) (times.getMin() / QUARTER),
+                        QUARTER * (int) Math.round(times.getMax() / QUARTER));
     }
 }

@@ -1,9 +1,8 @@
 package org.chancery.demo.town;
 
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.chancery.demo.town.TraciClient.Domain;
@@ -17,7 +16,8 @@ record ScenarioTrips(long departureSeed) implements TripSource {
         TraciClient.Values due = sumo.send(List.of(
                 Domain.SIMULATION.get(TraciClient.DEPARTED, ""), Domain.SIMULATION.get(TraciClient.PENDING, "")));
         List<String> vehicles = Stream.concat(
-                        due.nextStrings().stream(), due.nextStrings().stream().filter(vehicle -> !active.containsKey(vehicle)))
+                        due.nextStrings().stream(),
+                        due.nextStrings().stream().filter(vehicle -> !active.containsKey(vehicle)))
                 .toList();
         TraciClient.Values details = sumo.send(vehicles.stream()
                 .flatMap(vehicle -> Stream.of(
@@ -31,7 +31,11 @@ record ScenarioTrips(long departureSeed) implements TripSource {
             boolean complies =
                     new SplittableRandom(departureSeed + vehicle.hashCode()).nextDouble() < Departure.SIGN_COMPLIANCE;
             departures.add(new Departure(
-                    vehicle, edges, vehicleClass.equals("bus"), active.containsKey(vehicle) ? active.get(vehicle).second() : second, complies && vehicleClass.equals("passenger")));
+                    vehicle,
+                    edges,
+                    vehicleClass.equals("bus"),
+                    active.containsKey(vehicle) ? active.get(vehicle).second() : second,
+                    complies && vehicleClass.equals("passenger")));
         }
         return departures;
     }

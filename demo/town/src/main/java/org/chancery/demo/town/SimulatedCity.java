@@ -1,18 +1,16 @@
 package org.chancery.demo.town;
 
-import org.chancery.features.city.planning.TripStatistics;
-import org.chancery.features.city.twin.TrafficModelFiles;
-import org.chancery.features.city.twin.ReadingSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.features.city.planning.TripStatistics;
 import org.chancery.features.city.twin.CitySimulator;
-import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.DeviceUplink;
 import org.chancery.features.city.twin.IngestService;
+import org.chancery.features.city.twin.ReadingSource;
+import org.chancery.features.city.twin.TrafficModelFiles;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;

@@ -18,7 +18,8 @@ import org.chancery.features.city.twin.TwinReadModel;
  * @param scenario SUMO files whose traffic runs on the imported roads; empty for the generated town
  * @param countsOnly whether detectors report nothing but turning counts
  */
-public record SimulationSetup(long seed, int sensors, boolean congested, boolean live, List<Path> scenario, boolean countsOnly)
+public record SimulationSetup(
+        long seed, int sensors, boolean congested, boolean live, List<Path> scenario, boolean countsOnly)
         implements CitySimulator.Factory {
 
     public SimulationSetup(long seed, int sensors, boolean congested, boolean live) {

@@ -43,7 +43,12 @@ record SumoNetwork(SumoLauncher sumo, Path directory, String options, TrafficLay
                 definitions.add(name);
             }
         }
-        return load(sumo, directory, definitions, routes + " -b " + ScenarioPeriod.of(files).start(), entities);
+        return load(
+                sumo,
+                directory,
+                definitions,
+                routes + " -b " + ScenarioPeriod.of(files).start(),
+                entities);
     }
 
     /** @param files the names of the network and of its additional files */
@@ -62,15 +67,14 @@ record SumoNetwork(SumoLauncher sumo, Path directory, String options, TrafficLay
                         .collect(Collectors.joining("\n", "<additional>\n", "\n</additional>\n")));
         String additional =
                 Stream.concat(files.stream().skip(1), Stream.of(DEVICES_FILE)).collect(Collectors.joining(","));
-        return new SumoNetwork(
-                sumo, directory, "-n " + files.getFirst() + " -a " + additional + extraOptions, layout);
+        return new SumoNetwork(sumo, directory, "-n " + files.getFirst() + " -a " + additional + extraOptions, layout);
     }
 
     SumoLauncher.Session start(long seed, String extraOptions) throws IOException {
         return sumo.start(
                 directory,
                 options
-                        + " --xml-validation.net never --xml-validation.routes never --no-step-log --collision.action none --seed "
+                        + " --xml-validation.net never --xml-validation.routes never --collision.action none --seed "
                         + Math.floorMod(seed, Integer.MAX_VALUE) + extraOptions);
     }
 

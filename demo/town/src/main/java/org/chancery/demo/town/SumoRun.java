@@ -81,10 +81,12 @@ final class SumoRun implements AutoCloseable {
 
     private void divert(Diversion diversion) {
         String start = diversion.edges().getFirst();
-        for (String vehicle : sumo.send(List.of(Domain.EDGE.get(TraciClient.VEHICLES, start))).nextStrings()) {
+        for (String vehicle :
+                sumo.send(List.of(Domain.EDGE.get(TraciClient.VEHICLES, start))).nextStrings()) {
             Departure trip = activeTrips.get(vehicle);
             diversion.applyTo(trip.route()).filter(_ -> trip.followsSigns()).ifPresent(route -> {
-                String[] ahead = route.subList(route.indexOf(start), route.size()).toArray(String[]::new);
+                String[] ahead =
+                        route.subList(route.indexOf(start), route.size()).toArray(String[]::new);
                 sumo.send(List.of(Domain.VEHICLE.set(TraciClient.SET_EDGES, vehicle, ahead)));
                 activeTrips.put(vehicle, new Departure(vehicle, route, trip.bus(), trip.second(), false));
             });

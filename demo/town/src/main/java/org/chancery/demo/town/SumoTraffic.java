@@ -1,6 +1,5 @@
 package org.chancery.demo.town;
 
-import org.chancery.features.city.planning.TripStatistics;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.demo.town.TraciClient.Command;
 import org.chancery.demo.town.TraciClient.Domain;
+import org.chancery.features.city.planning.TripStatistics;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.locationtech.jts.geom.Coordinate;
 

@@ -35,10 +35,13 @@ final class TrafficControls {
     TrafficControls(TrafficLayout layout, SumoLauncher.Session sumo) {
         this.layout = layout;
         this.sumo = sumo;
-        layout.network.programmes().keySet().forEach(key -> layout.signal(key).ifPresent(signal -> {
-            devices.put(signal.id(), signal);
-            signalKeys.put(signal.id(), key);
-        }));
+        layout.network
+                .programmes()
+                .keySet()
+                .forEach(key -> layout.signal(key).ifPresent(signal -> {
+                    devices.put(signal.id(), signal);
+                    signalKeys.put(signal.id(), key);
+                }));
         List.of(CityVocabulary.SIGN, CityVocabulary.BUS_LINE)
                 .forEach(type -> layout.ofType(type).forEach(device -> devices.put(device.id(), device)));
     }
@@ -47,8 +50,8 @@ final class TrafficControls {
     Map<String, Object> read(String device) {
         return Optional.ofNullable(devices.get(device))
                 .flatMap(TrafficControl::of)
-                .map(control ->
-                        Map.<String, Object>of(control.attribute(), settings.getOrDefault(device, control.normalValue())))
+                .map(control -> Map.<String, Object>of(
+                        control.attribute(), settings.getOrDefault(device, control.normalValue())))
                 .orElse(Map.of());
     }
 
@@ -73,7 +76,8 @@ final class TrafficControls {
             return true;
         }
         String setting = PlanCommand.parse(value).map(PlanCommand::setting).orElse("");
-        boolean applied = signalKeys.containsKey(id) ? loadTimings(signalKeys.get(id), setting) : divert(device, setting);
+        boolean applied =
+                signalKeys.containsKey(id) ? loadTimings(signalKeys.get(id), setting) : divert(device, setting);
         if (applied) {
             settings.put(id, value);
         }
@@ -101,9 +105,11 @@ final class TrafficControls {
             String[] bounds = durations[i].split("-");
             double min = Double.parseDouble(bounds[0]);
             double max = Math.max(min, Double.parseDouble(bounds[bounds.length - 1]));
-            phases.add(List.of(Math.clamp(own.get(i).seconds(), min, max), own.get(i).state(), min, max, List.of(), ""));
+            phases.add(List.of(
+                    Math.clamp(own.get(i).seconds(), min, max), own.get(i).state(), min, max, List.of(), ""));
         }
-        int current = (int) sumo.send(List.of(Domain.SIGNAL.get(TraciClient.CURRENT_PHASE, signal))).nextNumber();
+        int current = (int) sumo.send(List.of(Domain.SIGNAL.get(TraciClient.CURRENT_PHASE, signal)))
+                .nextNumber();
         List<Object> logic = List.of(
                 "plan-" + ++loadedProgrammes, timings.contains("-") ? ACTUATED : STATIC, current, phases, List.of());
         sumo.send(List.of(

@@ -1,9 +1,8 @@
 package org.chancery.demo.town;
 
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.chancery.demo.town.TraciClient.Command;
 import org.chancery.demo.town.TraciClient.Domain;

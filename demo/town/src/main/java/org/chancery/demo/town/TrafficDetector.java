@@ -1,8 +1,5 @@
 package org.chancery.demo.town;
 
-import org.chancery.features.city.planning.Turn;
-import org.chancery.features.city.importer.RoadNetwork;
-import java.util.stream.Collectors;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -12,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.demo.town.TraciClient.Command;
 import org.chancery.demo.town.TraciClient.Domain;
+import org.chancery.features.city.importer.RoadNetwork;
 import org.chancery.features.city.importer.RoadNetwork.Edge;
 import org.chancery.features.city.importer.RoadNetwork.Lane;
+import org.chancery.features.city.planning.Turn;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /**

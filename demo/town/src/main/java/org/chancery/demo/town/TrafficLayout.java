@@ -1,24 +1,14 @@
 package org.chancery.demo.town;
 
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.features.city.importer.RoadNetwork;
 import org.chancery.features.city.importer.RoadNetwork.Edge;
-import org.chancery.features.city.importer.RoadNetwork.Phase;
-import org.chancery.features.city.importer.RoadNetwork.Turn;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
@@ -30,10 +20,7 @@ final class TrafficLayout {
             List.of(CityVocabulary.SIGNAL, CityVocabulary.SIGN, CityVocabulary.BUS_LINE, CityVocabulary.DETECTOR);
 
     private static final List<String> ATTRIBUTES = List.of(
-            CityVocabulary.OBSERVES,
-            CityVocabulary.NEIGHBOURS,
-            CityVocabulary.PERIOD,
-            CityVocabulary.DIVERSION);
+            CityVocabulary.OBSERVES, CityVocabulary.NEIGHBOURS, CityVocabulary.PERIOD, CityVocabulary.DIVERSION);
 
     final RoadNetwork network;
 
@@ -66,6 +53,8 @@ final class TrafficLayout {
     }
 
     List<Edge> linkedEdges(CityEntity entity, String relationship) {
-        return entity.links(relationship).stream().flatMap(road -> network.findEdge(road).stream()).toList();
+        return entity.links(relationship).stream()
+                .flatMap(road -> network.findEdge(road).stream())
+                .toList();
     }
 }

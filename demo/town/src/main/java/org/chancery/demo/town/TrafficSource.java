@@ -1,6 +1,5 @@
 package org.chancery.demo.town;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 

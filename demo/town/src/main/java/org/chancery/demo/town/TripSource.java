@@ -1,8 +1,7 @@
 package org.chancery.demo.town;
 
-import java.util.Map;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** The demand of a simulation. */
 sealed interface TripSource permits TrafficDemand, ScenarioTrips {

@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.ManuallySetClock;
-import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
-import org.chancery.features.city.twin.TrafficControl;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.quality.ReadingQualityAssessor;
 

@@ -13,8 +13,8 @@ import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.ReadingQuality;
-import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.ReadingSource;
+import org.chancery.features.city.twin.SensorReading;
 import org.junit.jupiter.api.Test;
 
 /** Tests the simulation without SUMO: recorded traffic and everything that does not depend on it. */
@@ -50,8 +50,7 @@ class DeviceSimulatorTest {
 
         assertThat(fixture.simulation.applyCommand(signal, CityVocabulary.PROGRAMME, "peak"))
                 .contains("recording");
-        assertThat(fixture.simulation.compare(SyntheticCity.CORRIDOR, ofMinutes(10)))
-                .isEmpty();
+        assertThat(fixture.simulation.trafficModel()).isEmpty();
         fixture.runSeconds(1);
         assertThat(fixture.lastReport(signal).values()).containsEntry(CityVocabulary.PROGRAMME, "normal");
     }

@@ -1,20 +1,17 @@
 package org.chancery.demo.town;
 
-import org.chancery.features.city.twin.PlanCommand;
-import org.chancery.features.city.planning.TripStatistics;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
+import org.chancery.features.city.twin.PlanCommand;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -38,7 +35,8 @@ class SumoTrafficTest {
 
     /** Returns a command that expires after five minutes. */
     private static String command(String setting) {
-        return PlanCommand.of("3fa9c1d2", CitySimulationFixture.MORNING.plusSeconds(300), setting).toValue();
+        return PlanCommand.of("3fa9c1d2", CitySimulationFixture.MORNING.plusSeconds(300), setting)
+                .toValue();
     }
 
     private static Map<String, Map<String, Object>> byDevice(List<Report> reports) {

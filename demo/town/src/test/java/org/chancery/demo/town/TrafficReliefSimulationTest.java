@@ -28,7 +28,8 @@ class TrafficReliefSimulationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void onlyACongestedRushHourReachesTheAlertsThreshold(boolean congested, @TempDir Path directory) throws IOException {
+    void onlyACongestedRushHourReachesTheAlertsThreshold(boolean congested, @TempDir Path directory)
+            throws IOException {
         try (CitySimulationFixture fixture = CitySimulationFixture.simulated(directory, 1, congested)) {
             double maxOccupancy = 0;
             for (int second = 0; second < TrafficDemand.RUSH_SECONDS; second += 30) {
@@ -38,8 +39,12 @@ class TrafficReliefSimulationTest {
                 }
             }
 
-            assertThat(maxOccupancy >= readThreshold()).as("at %s%%", maxOccupancy).isEqualTo(congested);
-            assertThat(fixture.untrusted).as("true readings that would be doubted").isEmpty();
+            assertThat(maxOccupancy >= readThreshold())
+                    .as("at %s%%", maxOccupancy)
+                    .isEqualTo(congested);
+            assertThat(fixture.untrusted)
+                    .as("true readings that would be doubted")
+                    .isEmpty();
         }
     }
 

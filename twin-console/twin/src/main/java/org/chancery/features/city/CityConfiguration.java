@@ -1,7 +1,5 @@
 package org.chancery.features.city;
 
-import org.chancery.features.city.planning.TrafficForecaster;
-import org.chancery.features.city.traffic.TrafficForecastService;
 import java.time.Clock;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.privacy.ErasureFormatter;
@@ -13,6 +11,8 @@ import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.console.households.HouseholdErasureSource;
+import org.chancery.features.city.planning.TrafficForecaster;
+import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.CitySimulator;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.NgsiService;

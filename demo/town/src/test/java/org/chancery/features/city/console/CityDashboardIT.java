@@ -29,7 +29,6 @@ import org.chancery.console.KeyboardDriver;
 import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.demo.town.SyntheticCity;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.task.UserTaskService;
@@ -251,17 +250,21 @@ class CityDashboardIT extends CityDashboardFixture {
 
         forecastClosure(page);
         assertThat(page.locator("#city-forecast"))
-                .containsText(Pattern.compile("Trips take longer: .31.0% .from .22% to .45%.*40 trips have no other route"));
+                .containsText(
+                        Pattern.compile("Trips take longer: .31.0% .from .22% to .45%.*40 trips have no other route"));
 
         navigateInApp(page, "city?entity=urn:ngsi-ld:Signal:D3");
         page.locator("#city-act-plan").press("Enter");
         page.locator("#city-period-days").selectOption("now");
         page.locator("#city-reason").fill("The queue reaches the school");
         page.locator("#city-confirm").press("Enter");
-        page.locator(".city-panel [data-case]").filter(new Locator.FilterOptions().setHasText("Approve")).press("Enter");
+        page.locator(".city-panel [data-case]")
+                .filter(new Locator.FilterOptions().setHasText("Approve"))
+                .press("Enter");
         page.locator(".city-panel a.primary").press("Enter");
         page.getByText("Compare the plans on the map").press("Enter");
-        assertThat(page.locator("#city-forecast")).containsText(Pattern.compile("Trips get shorter: −18.2%.*Recommended"));
+        assertThat(page.locator("#city-forecast"))
+                .containsText(Pattern.compile("Trips get shorter: −18.2%.*Recommended"));
         page.getByText("Fixed greens with a 10% reserve").press("Enter");
         assertThat(page.locator("#city-forecast [role=status]")).containsText("It is not clear");
 

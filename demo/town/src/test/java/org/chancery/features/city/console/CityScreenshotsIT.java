@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.chancery.console.account.AccountStore;
-import org.chancery.demo.town.SyntheticCity;
 import org.chancery.engine.api.Actor;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.twin.CityVocabulary;

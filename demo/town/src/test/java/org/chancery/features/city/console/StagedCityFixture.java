@@ -1,14 +1,11 @@
 package org.chancery.features.city.console;
 
-import org.chancery.features.city.twin.CannedForecaster;
-import org.chancery.features.city.planning.TrafficForecaster;
-import org.chancery.features.city.TrafficModelProperties;
-import java.nio.file.Path;
 import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,15 +25,18 @@ import org.chancery.console.ConsoleFixture;
 import org.chancery.demo.town.SyntheticCity;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.features.city.TrafficModelProperties;
 import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.planning.TrafficForecaster;
+import org.chancery.features.city.twin.CannedForecaster;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.IngestService;
 import org.chancery.features.city.twin.ReadingQuality;
-import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.ReadingSource;
+import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.node.TwinNode;
@@ -61,8 +61,7 @@ final class StagedCityFixture {
     /** The number of queued messages; the capacity is 1,000. */
     static final AtomicLong QUEUED_MESSAGES = new AtomicLong();
 
-    static final AtomicReference<ReadingSource> SOURCE =
-            new AtomicReference<>(ReadingSource.SIMULATION);
+    static final AtomicReference<ReadingSource> SOURCE = new AtomicReference<>(ReadingSource.SIMULATION);
 
     private List<CityEntity> entities;
     private final ConsoleFixture console;
@@ -87,7 +86,10 @@ final class StagedCityFixture {
         @Bean
         @Primary
         TrafficModelProperties trafficModel() {
-            Path file = CannedForecaster.writeModel(Path.of("target", "staged-city")).orElseThrow().files().getFirst();
+            Path file = CannedForecaster.writeModel(Path.of("target", "staged-city"))
+                    .orElseThrow()
+                    .files()
+                    .getFirst();
             return new TrafficModelProperties(List.of(file.toString()), true);
         }
 
@@ -234,7 +236,12 @@ final class StagedCityFixture {
         Instant now = now();
         append(IntStream.iterate(40, i -> i >= 0, i -> i - 1)
                 .mapToObj(i -> new SensorReading(
-                        CannedForecaster.COUNTER, CityVocabulary.TURNS, now.minusSeconds(30L * i), CannedForecaster.TURNS, ++sequence, ReadingQuality.TRUSTED))
+                        CannedForecaster.COUNTER,
+                        CityVocabulary.TURNS,
+                        now.minusSeconds(30L * i),
+                        CannedForecaster.TURNS,
+                        ++sequence,
+                        ReadingQuality.TRUSTED))
                 .toList());
     }
 

@@ -45,10 +45,14 @@ public record CannedForecaster(SignalNetwork network) implements TrafficForecast
         for (CityEntity entity : SyntheticCity.entities(1, 0)) {
             String key = keyOf(entity.id());
             if (entity.type().equals(CityVocabulary.ROAD)) {
-                edges.append("<edge id='%s'><lane id='%1$s_0' speed='14' length='400' shape='0,0 1,1'/></edge>\n".formatted(key));
-                entity.links(CityVocabulary.NEXT_ROADS).forEach(next -> rest.append(
-                        "<connection from='%s' to='%s' fromLane='0' toLane='0' state='M'/>\n".formatted(key, keyOf(next))));
-            } else if (entity.type().equals(CityVocabulary.SIGNAL) && !entity.links(CityVocabulary.ON_CORRIDOR).isEmpty()) {
+                edges.append("<edge id='%s'><lane id='%1$s_0' speed='14' length='400' shape='0,0 1,1'/></edge>\n"
+                        .formatted(key));
+                entity.links(CityVocabulary.NEXT_ROADS)
+                        .forEach(next ->
+                                rest.append("<connection from='%s' to='%s' fromLane='0' toLane='0' state='M'/>\n"
+                                        .formatted(key, keyOf(next))));
+            } else if (entity.type().equals(CityVocabulary.SIGNAL)
+                    && !entity.links(CityVocabulary.ON_CORRIDOR).isEmpty()) {
                 rest.append("""
                         <tlLogic id='%s' type='static' programID='0'><phase duration='29' state='rG'/>
                         <phase duration='3' state='ry'/><phase duration='29' state='Gr'/><phase duration='3' state='yr'/></tlLogic>
@@ -57,7 +61,8 @@ public record CannedForecaster(SignalNetwork network) implements TrafficForecast
         }
         try {
             Path file = Files.createDirectories(directory).resolve("town.net.xml");
-            return Optional.of(new TrafficModelFiles(List.of(Files.writeString(file, "<net>" + edges + rest + "</net>")), true));
+            return Optional.of(
+                    new TrafficModelFiles(List.of(Files.writeString(file, "<net>" + edges + rest + "</net>")), true));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -72,18 +77,23 @@ public record CannedForecaster(SignalNetwork network) implements TrafficForecast
             TurningCounts counts, Controllers controllers, List<Obstruction> obstructions, List<Diversion> diversions) {
         List<Alternative> all = new ArrayList<>();
         if (!obstructions.isEmpty()) {
-            all.add(toAlternative(new TrafficPlan("actuated-200-divert", network.programs(), diversions), new Range(-25, -30, -20)));
+            all.add(toAlternative(
+                    new TrafficPlan("actuated-200-divert", network.programs(), diversions), new Range(-25, -30, -20)));
         }
         all.add(toAlternative(new TrafficPlan("actuated-200", network.programs()), new Range(-18.2, -24, -11)));
         all.add(new Alternative(
-                new TrafficPlan("fixed-110", network.currentPlan().programs()), TRIPS, new Range(1.5, -2, 6), 0, ROADS.subList(1, 3)));
-        return new TrafficForecast(0.96, TRIPS, all);
+                new TrafficPlan("fixed-110", network.currentPlan().programs()),
+                TRIPS,
+                new Range(1.5, -2, 6),
+                0,
+                ROADS.subList(1, 3)));
+        return new TrafficForecast(0.96, TRIPS, all, List.of());
     }
 
     @Override
     public TrafficForecast forecastObstruction(TurningCounts counts, Obstruction obstruction) {
         return new TrafficForecast(
-                0.96, TRIPS, List.of(new Alternative(network.currentPlan(), TRIPS, new Range(31, 22, 45), 40, ROADS)));
+                0.96, TRIPS, List.of(new Alternative(network.currentPlan(), TRIPS, new Range(31, 22, 45), 40, ROADS)), List.of());
     }
 
     private static Alternative toAlternative(TrafficPlan plan, Range percent) {

@@ -77,7 +77,10 @@ final class CityClusterFixture implements AutoCloseable {
                     LedgerNode.start(new LedgerNodeConfig(ORIGIN, data, List.of(), Duration.ofSeconds(4), 0));
             Engine engine = ShardedEngine.start(config, quorum.ledger(), quorum.subjectKeys());
             Path directory = data.resolve("twin");
-            TwinNode twin = TwinNode.start(new TwinConfig(directory, clock).withTrafficModel(CannedForecaster.writeModel(data)), engine, CannedForecaster::new);
+            TwinNode twin = TwinNode.start(
+                    new TwinConfig(directory, clock).withTrafficModel(CannedForecaster.writeModel(data)),
+                    engine,
+                    CannedForecaster::new);
             nodes.add(new Node(
                     quorum,
                     engine,

@@ -246,7 +246,13 @@ class CityFailoverIT {
 
     private void reportCongestion() {
         lastReport = clock.instant();
-        report(detectors, Map.of(CityVocabulary.OCCUPANCY, (jammed ? 50.0 : 5.0) + lastReport.getEpochSecond() % 7, CityVocabulary.TURNS, CannedForecaster.TURNS));
+        report(
+                detectors,
+                Map.of(
+                        CityVocabulary.OCCUPANCY,
+                        (jammed ? 50.0 : 5.0) + lastReport.getEpochSecond() % 7,
+                        CityVocabulary.TURNS,
+                        CannedForecaster.TURNS));
     }
 
     /** Reports the new state of the signals that have switched, if the gateway is idle. */

@@ -1,8 +1,7 @@
 package org.chancery.features.city.twin;
 
-import org.chancery.features.city.planning.TrafficForecaster;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +29,7 @@ import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
+import org.chancery.features.city.planning.TrafficForecaster;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
@@ -98,16 +98,20 @@ final class ClosedLoopCityFixture implements AutoCloseable {
 
     /** Waits until all traffic cases are idle. Advances one second when commands need a read-back. */
     void awaitIdle() {
-        await().atMost(FORECAST_TIMEOUT).pollInSameThread().pollInterval(Duration.ofMillis(20)).until(() -> {
-            List<DeviceCommand> open = commands().stream()
-                    .filter(command -> !command.stage().isFinal())
-                    .toList();
-            if (!open.isEmpty() && open.stream().allMatch(command -> command.stage() == DeviceCommand.Stage.APPLIED)) {
-                advance(1);
-            }
-            return engine.workload().dueJobs() == 0
-                    && cases("ctt").stream().allMatch(it -> WAIT_STATES.containsAll(it.tokens()));
-        });
+        await().atMost(FORECAST_TIMEOUT)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> {
+                    List<DeviceCommand> open = commands().stream()
+                            .filter(command -> !command.stage().isFinal())
+                            .toList();
+                    if (!open.isEmpty()
+                            && open.stream().allMatch(command -> command.stage() == DeviceCommand.Stage.APPLIED)) {
+                        advance(1);
+                    }
+                    return engine.workload().dueJobs() == 0
+                            && cases("ctt").stream().allMatch(it -> WAIT_STATES.containsAll(it.tokens()));
+                });
         assertThat(engine.workload().incidents()).isZero();
     }
 

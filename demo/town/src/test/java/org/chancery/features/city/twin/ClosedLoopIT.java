@@ -1,29 +1,27 @@
 package org.chancery.features.city.twin;
 
-import org.chancery.features.city.planning.TripStatistics;
-import java.io.IOException;
-import org.chancery.engine.api.Actor;
-import java.util.Set;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.features.city.twin.ClosedLoopCityFixture.AUDITOR;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.demo.town.FaultInjection;
 import org.chancery.demo.town.SimulatedCity;
 import org.chancery.demo.town.SimulationSetup;
 import org.chancery.demo.town.SyntheticCity;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService.CityCase;
-import org.chancery.features.city.api.CityCaseService.Effect;
+import org.chancery.features.city.planning.TripStatistics;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -60,11 +58,14 @@ class ClosedLoopIT {
                     .extracting(AlertEvidence.Series::device)
                     .isNotEmpty()
                     .isSubsetOf(entryDetectors());
-            assertThat(city.cases("ctt").getFirst().tokens()).as("with too few counts").containsExactly("noPlan");
+            assertThat(city.cases("ctt").getFirst().tokens())
+                    .as("with too few counts")
+                    .containsExactly("noPlan");
 
             approveNextPlan(city, number);
             assertThat(city.cases("ctt").getFirst().tokens()).containsExactly("inForce");
-            assertThat(programmes(city)).allMatch(value -> PlanCommand.parse((String) value).isPresent());
+            assertThat(programmes(city))
+                    .allMatch(value -> PlanCommand.parse((String) value).isPresent());
 
             city.runUntil(HOUR);
             assertThat(city.simulation.finish().changeFrom(without)).isLessThan(-5);

@@ -1,10 +1,5 @@
 package org.chancery.features.city.cli;
 
-import org.chancery.features.city.planning.TrafficForecast;
-import org.chancery.features.city.planning.TrafficForecast.Alternative;
-import org.chancery.features.city.planning.TrafficForecaster;
-import org.chancery.features.city.planning.TrafficForecaster.Controllers;
-import org.chancery.features.city.planning.TrafficPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +10,15 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.features.city.planning.PlanningException;
 import org.chancery.features.city.planning.SignalNetwork;
-import org.chancery.features.city.planning.SumoInstallation;
+import org.chancery.features.city.planning.TrafficForecast;
+import org.chancery.features.city.planning.TrafficForecast.Alternative;
+import org.chancery.features.city.planning.TrafficForecaster;
+import org.chancery.features.city.planning.TrafficForecaster.Controllers;
+import org.chancery.features.city.planning.TrafficPlan;
 import org.chancery.features.city.planning.TurningCounts;
 import org.chancery.terminal.CliTerminal;
 import org.chancery.terminal.CommandFailedException;
 import org.chancery.terminal.ExitCodes;
-import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -77,6 +75,7 @@ final class CityPlanCommand implements Callable<Integer> {
     }
 
     private int report(TrafficForecast forecast) throws IOException {
+        forecast.overloadedRoads().forEach(edge -> print("city.plan.overloaded", edge));
         print("city.plan.fit", forecast.fit());
         for (Alternative alternative : forecast.alternatives()) {
             TrafficForecast.Range change = alternative.percent();

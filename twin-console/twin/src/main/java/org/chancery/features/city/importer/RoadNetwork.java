@@ -1,15 +1,15 @@
 package org.chancery.features.city.importer;
 
-import java.util.HashMap;
-import java.util.stream.IntStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.locationtech.jts.geom.Coordinate;
@@ -90,11 +90,13 @@ public final class RoadNetwork {
 
     /** Returns the edges of these entities; empty unless a car can drive them in this order. */
     public List<String> findCarRoute(List<String> roads) {
-        List<Edge> route = roads.stream().flatMap(road -> findEdge(road).stream()).toList();
+        List<Edge> route =
+                roads.stream().flatMap(road -> findEdge(road).stream()).toList();
         boolean drivable = route.size() == roads.size()
                 && IntStream.range(1, route.size())
                         .allMatch(i -> route.get(i - 1).turns().stream()
-                                .anyMatch(turn -> turn.allowsCars() && turn.to().equals(route.get(i).key())));
+                                .anyMatch(turn -> turn.allowsCars()
+                                        && turn.to().equals(route.get(i).key())));
         return drivable ? route.stream().map(Edge::key).toList() : List.of();
     }
 
@@ -143,10 +145,7 @@ public final class RoadNetwork {
                             required("id"),
                             new Programme(required("programID"), Double.parseDouble(optional("offset", "0")), phases));
                 }
-                case "phase" ->
-                    phases.add(new Phase(
-                            Double.parseDouble(required("duration")),
-                            required("state")));
+                case "phase" -> phases.add(new Phase(Double.parseDouble(required("duration")), required("state")));
                 default -> {}
             }
         }

@@ -1,13 +1,5 @@
 package org.chancery.features.city.planning;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
-import org.chancery.features.city.importer.RoadNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +10,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.features.city.importer.RoadNetwork;
 
 /**
  * Traffic that reproduces turning counts, and its simulation under any plan. Counts allow many sets of routes, so each
@@ -108,9 +108,11 @@ final class DemandModel {
                 drivable.add(new Turn(edges[i - 1], edges[i]));
             }
         });
-        TurningCounts rest = new TurningCounts(counted.interval(), counted.counts().stream()
-                .filter(count -> drivable.contains(count.turn()))
-                .toList());
+        TurningCounts rest = new TurningCounts(
+                counted.interval(),
+                counted.counts().stream()
+                        .filter(count -> drivable.contains(count.turn()))
+                        .toList());
         return rest.total() >= MIN_DRIVABLE_SHARE * counted.total() ? rest : counted;
     }
 
@@ -126,7 +128,8 @@ final class DemandModel {
 
     /** Returns one result for each seed. */
     List<Run> simulate(TrafficPlan plan) throws IOException {
-        Files.writeString(directory.resolve("log.xml"), "<additional><edgeData id='all' file='roads.xml'/></additional>");
+        Files.writeString(
+                directory.resolve("log.xml"), "<additional><edgeData id='all' file='roads.xml'/></additional>");
         List<Run> runs = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
             run(plan, seed, ",log.xml");
@@ -151,8 +154,8 @@ final class DemandModel {
     /** See {@link TurningCounts#agreementWith}. */
     double measureFit() throws IOException {
         run(network.currentPlan(), 1, " --vehroute-output routes.xml --vehroute-output.exit-times");
-        return counts.agreementWith(
-                TurningCounts.ofRoutes(directory.resolve("routes.xml"), counts.turns(), counts.start(), counts.end(), counts.interval()));
+        return counts.agreementWith(TurningCounts.ofRoutes(
+                directory.resolve("routes.xml"), counts.turns(), counts.start(), counts.end(), counts.interval()));
     }
 
     /** Returns how many seconds each phase lasts on average under a plan, while the counts last. */
@@ -161,7 +164,8 @@ final class DemandModel {
                 directory.resolve("log.xml"),
                 plan.programs().stream()
                         .map(program -> SumoXml.format(
-                                "<timedEvent type='SaveTLSSwitchStates' source='%s' dest='phases.xml'/>", program.signal()))
+                                "<timedEvent type='SaveTLSSwitchStates' source='%s' dest='phases.xml'/>",
+                                program.signal()))
                         .collect(Collectors.joining("\n", "<additional>\n", "\n</additional>\n")));
         run(plan, SEEDS, ",log.xml");
         Map<String, Map.Entry<PhaseId, Double>> running = new HashMap<>();
@@ -224,8 +228,8 @@ final class DemandModel {
             if (isClosed(obstruction)) {
                 closed.append(SumoXml.format("<closingReroute id='%s'/>", obstruction.edge()));
             } else {
-                xml.append(blockLane(
-                        obstruction.edge(), carLanes(obstruction).getFirst(), counts.start(), counts.end()));
+                xml.append(
+                        blockLane(obstruction.edge(), carLanes(obstruction).getFirst(), counts.start(), counts.end()));
             }
         }
         if (!closed.isEmpty()) {

@@ -1,7 +1,8 @@
 package org.chancery.features.city.planning;
 
-import org.chancery.features.city.importer.RoadNetwork;
-import org.chancery.features.city.importer.CityFile;
+import org.chancery.features.city.importer.CityImportException;
+import java.util.Comparator;
+import java.util.function.BinaryOperator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.chancery.features.city.importer.CityFile;
+import org.chancery.features.city.importer.RoadNetwork;
 import org.chancery.features.city.planning.SignalProgram.Phase;
 import org.xml.sax.Attributes;
 
@@ -23,10 +26,16 @@ import org.xml.sax.Attributes;
  * @param turns all that the network allows
  * @param turnsToCount those that a signal controls, and those at each junction that its queue can reach. A plan can block
  *     a side road without any sign of that in the signals' own counts.
- * @param sideRoads the edges that give way to a signal's queue
+ * @param sideRoads for each edge that gives way to a signal's queue, that signal
  * @param programs sorted by signal
  */
-public record SignalNetwork(Path file, RoadNetwork roads, Set<Turn> turns, Set<Turn> turnsToCount, Set<String> sideRoads, List<SignalProgram> programs) {
+public record SignalNetwork(
+        Path file,
+        RoadNetwork roads,
+        Set<Turn> turns,
+        Set<Turn> turnsToCount,
+        Map<String, String> sideRoads,
+        List<SignalProgram> programs) {
 
     /** No plan shortens a green below this, whatever the file allows. A shorter green is not shortened. */
     private static final int MIN_GREEN_SECONDS = 10;
@@ -46,7 +55,7 @@ public record SignalNetwork(Path file, RoadNetwork roads, Set<Turn> turns, Set<T
     /** @param files the network, and then any files with timings that replace its own */
     public static SignalNetwork read(List<Path> files) throws IOException {
         Set<Turn> turns = new HashSet<>();
-        Set<Turn> signalled = new HashSet<>();
+        Map<Turn, String> signalled = new HashMap<>();
         Set<Turn> yielding = new HashSet<>();
         Map<String, Double> lengths = new HashMap<>();
         List<Map.Entry<SignalProgram, List<Phase>>> found = new ArrayList<>();
@@ -70,7 +79,7 @@ public record SignalNetwork(Path file, RoadNetwork roads, Set<Turn> turns, Set<T
                     Turn turn = new Turn(SumoXml.text(element, "from"), SumoXml.text(element, "to"));
                     turns.add(turn);
                     if (element.getValue("tl") != null) {
-                        signalled.add(turn);
+                        signalled.put(turn, element.getValue("tl"));
                     } else if (!"M".equals(element.getValue("state")) && !"t".equals(element.getValue("dir"))) {
                         yielding.add(turn); // it has no priority, and is no U-turn
                     }
@@ -83,37 +92,57 @@ public record SignalNetwork(Path file, RoadNetwork roads, Set<Turn> turns, Set<T
             SignalProgram program = new SignalProgram(head.signal(), head.offset(), entry.getValue());
             boolean fitsCommand = program.toTimings().length() <= MAX_TIMINGS_LENGTH;
             programs.put(
-                    head.signal(), fitsCommand ? program : program.adjust((_, phase) -> phase.fixedAt(phase.duration())));
+                    head.signal(),
+                    fitsCommand ? program : program.fixed());
         }
         if (programs.isEmpty()) {
             throw new PlanningException("no-signals", files.getFirst().getFileName());
         }
-        Set<String> queued = findQueuedEdges(turns, signalled, lengths);
-        Set<Turn> toCount = new HashSet<>(signalled);
+        Map<String, String> queued = findQueuedEdges(turns, signalled, lengths);
+        Set<Turn> toCount = new HashSet<>(signalled.keySet());
         turns.stream()
-                .filter(turn -> queued.contains(turn.to()) || queued.contains(turn.from()))
+                .filter(turn -> queued.containsKey(turn.to()) || queued.containsKey(turn.from()))
                 .forEach(toCount::add);
-        Set<String> sideRoads = yielding.stream()
-                .filter(turn -> queued.contains(turn.to()))
-                .map(Turn::from)
-                .collect(Collectors.toUnmodifiableSet());
-        RoadNetwork roads = RoadNetwork.read(List.of(CityFile.of(files.getFirst(), "", "")));
+        Map<String, String> sideRoads = yielding.stream()
+                .filter(turn -> queued.containsKey(turn.to()))
+                .collect(Collectors.toUnmodifiableMap(
+                        Turn::from, turn -> queued.get(turn.to()), BinaryOperator.minBy(String::compareTo)));
+        RoadNetwork roads = readRoads(files.getFirst());
         toCount.removeIf(turn -> !roads.edges().keySet().containsAll(List.of(turn.from(), turn.to()))); // cycle paths
         return new SignalNetwork(
-                files.getFirst(), roads, Set.copyOf(turns), Set.copyOf(toCount), sideRoads, List.copyOf(programs.values()));
+                files.getFirst(),
+                roads,
+                Set.copyOf(turns),
+                Set.copyOf(toCount),
+                sideRoads,
+                List.copyOf(programs.values()));
     }
 
-    /** Returns the edges that a signal's queue can fill up to their beginning. */
-    private static Set<String> findQueuedEdges(Set<Turn> turns, Set<Turn> signalled, Map<String, Double> lengths) {
+    private static RoadNetwork readRoads(Path file) throws IOException {
+        try {
+            return RoadNetwork.read(List.of(CityFile.of(file, "", "")));
+        } catch (CityImportException | NumberFormatException e) {
+            throw new PlanningException("unreadable", file.getFileName() + ": " + e.getMessage());
+        }
+    }
+
+    /** @param metres from the beginning of the edge to the signal's stop line */
+    private record QueueEnd(String edge, String signal, double metres) {}
+
+    /** Returns the nearest signal for each edge that a signal's queue can fill up to its beginning. */
+    private static Map<String, String> findQueuedEdges(
+            Set<Turn> turns, Map<Turn, String> signalled, Map<String, Double> lengths) {
         Map<String, List<Turn>> into = turns.stream().collect(Collectors.groupingBy(Turn::to));
-        Queue<Map.Entry<String, Double>> nearest = new PriorityQueue<>(Map.Entry.comparingByValue());
-        signalled.forEach(turn -> nearest.add(Map.entry(turn.from(), lengths.getOrDefault(turn.from(), 0.0))));
-        Set<String> queued = new HashSet<>();
-        while (!nearest.isEmpty() && nearest.peek().getValue() <= QUEUE_METRES) {
-            Map.Entry<String, Double> edge = nearest.remove();
-            if (queued.add(edge.getKey())) {
-                for (Turn turn : into.getOrDefault(edge.getKey(), List.of())) {
-                    nearest.add(Map.entry(turn.from(), edge.getValue() + lengths.getOrDefault(turn.from(), 0.0)));
+        Queue<QueueEnd> nearest =
+                new PriorityQueue<>(Comparator.comparingDouble(QueueEnd::metres).thenComparing(QueueEnd::signal));
+        signalled.forEach(
+                (turn, signal) -> nearest.add(new QueueEnd(turn.from(), signal, lengths.getOrDefault(turn.from(), 0.0))));
+        Map<String, String> queued = new HashMap<>();
+        while (!nearest.isEmpty() && nearest.peek().metres <= QUEUE_METRES) {
+            QueueEnd end = nearest.remove();
+            if (queued.putIfAbsent(end.edge, end.signal) == null) {
+                for (Turn turn : into.getOrDefault(end.edge, List.of())) {
+                    nearest.add(new QueueEnd(turn.from(), end.signal, end.metres + lengths.getOrDefault(turn.from(), 0.0)));
                 }
             }
         }
@@ -141,12 +170,24 @@ public record SignalNetwork(Path file, RoadNetwork roads, Set<Turn> turns, Set<T
         return element.getValue(name) == null ? absent : (int) Math.ceil(SumoXml.number(element, name));
     }
 
+    /** Returns a copy in which no plan may change the signals behind these side roads. */
+    SignalNetwork freezeSignalsBehind(List<String> edges) {
+        Set<String> frozen = edges.stream().map(sideRoads::get).collect(Collectors.toSet());
+        return new SignalNetwork(
+                file,
+                roads,
+                turns,
+                turnsToCount,
+                sideRoads,
+                programs.stream().map(it -> frozen.contains(it.signal()) ? it.fixed() : it).toList());
+    }
+
     /** Returns the timings in use. */
     public TrafficPlan currentPlan() {
         return new TrafficPlan(
                 "current",
                 programs.stream()
-                        .map(program -> program.adjust((_, phase) -> phase.fixedAt(phase.duration())))
+                        .map(SignalProgram::fixed)
                         .toList());
     }
 }

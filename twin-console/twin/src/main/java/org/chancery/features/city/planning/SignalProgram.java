@@ -1,8 +1,8 @@
 package org.chancery.features.city.planning;
 
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -47,6 +47,11 @@ public record SignalProgram(String signal, int offset, List<Phase> phases) {
     /** Returns the longest time between two beginnings of the first phase. */
     int longestCycle() {
         return phases.stream().mapToInt(Phase::max).sum();
+    }
+
+    /** Returns a copy in which no phase varies. */
+    SignalProgram fixed() {
+        return adjust((_, phase) -> phase.fixedAt(phase.duration()));
     }
 
     /** Returns a copy in which the function, given the index, replaces each adjustable phase. */

@@ -1,10 +1,10 @@
 package org.chancery.features.city.planning;
 
-import java.util.Locale;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.chancery.features.city.importer.CityFile;
 import org.xml.sax.Attributes;
 import org.xml.sax.helpers.DefaultHandler;

@@ -13,8 +13,9 @@ import org.chancery.features.city.planning.DemandModel.Run;
  * @param fit the share of the approaches at which the model reproduces the counts, from 0 to 1
  * @param current the trips as things are
  * @param alternatives the best first
+ * @param overloadedRoads the side roads whose counts hide a queue. No plan changes the signals behind them.
  */
-public record TrafficForecast(double fit, TripStatistics current, List<Alternative> alternatives) {
+public record TrafficForecast(double fit, TripStatistics current, List<Alternative> alternatives, List<String> overloadedRoads) {
 
     /** A smaller gain is within the error of a forecast from counts. */
     public static final double MIN_GAIN_PERCENT = 5;
@@ -58,13 +59,16 @@ public record TrafficForecast(double fit, TripStatistics current, List<Alternati
                                             - baseline.get(i).load(edge).seconds())
                                     .summaryStatistics())))
                     .filter(road -> Math.abs(road.seconds().mean()) >= MIN_SECONDS)
-                    .sorted(Comparator.comparingDouble(road -> -Math.abs(road.seconds().mean())))
+                    .sorted(Comparator.comparingDouble(
+                            road -> -Math.abs(road.seconds().mean())))
                     .limit(MAX_ROADS)
                     .toList();
             Range percent = Range.of(IntStream.range(0, runs.size())
-                    .mapToDouble(i -> runs.get(i).trips().changeFrom(baseline.get(i).trips()))
+                    .mapToDouble(
+                            i -> runs.get(i).trips().changeFrom(baseline.get(i).trips()))
                     .summaryStatistics());
-            return new Alternative(plan, Run.meanTrips(runs), percent, runs.getFirst().stranded(), roads);
+            return new Alternative(
+                    plan, Run.meanTrips(runs), percent, runs.getFirst().stranded(), roads);
         }
 
         private static boolean isBusy(String edge, List<Run> runs) {

@@ -1,7 +1,6 @@
 package org.chancery.features.city.planning;
 
 import java.util.List;
-import java.util.Locale;
 import org.chancery.features.city.planning.SignalProgram.Phase;
 import org.chancery.ledger.Sha256;
 
@@ -35,16 +34,11 @@ public record TrafficPlan(String name, List<SignalProgram> programs, List<Divers
         for (SignalProgram program : programs) {
             xml.append(SumoXml.format(
                     "  <tlLogic id=\"%s\" type=\"%s\" programID=\"chancery\" offset=\"%d\">\n",
-                    program.signal(),
-                    program.isActuated() ? "actuated" : "static",
-                    program.offset()));
+                    program.signal(), program.isActuated() ? "actuated" : "static", program.offset()));
             for (Phase phase : program.phases()) {
                 xml.append(SumoXml.format(
                         "    <phase state=\"%s\" duration=\"%d\" minDur=\"%d\" maxDur=\"%d\"/>\n",
-                        phase.state(),
-                        phase.duration(),
-                        phase.min(),
-                        phase.max()));
+                        phase.state(), phase.duration(), phase.min(), phase.max()));
             }
             xml.append("  </tlLogic>\n");
         }

@@ -1,27 +1,24 @@
 package org.chancery.features.city.planning;
 
-import java.util.HashSet;
-import java.util.Collections;
-import org.chancery.features.city.planning.DemandModel.Run;
-import org.chancery.features.city.planning.TrafficForecast.Alternative;
-import org.springframework.util.FileSystemUtils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.chancery.features.city.planning.DemandModel.PhaseId;
+import org.chancery.features.city.planning.DemandModel.Run;
 import org.chancery.features.city.planning.SignalProgram.Phase;
+import org.chancery.features.city.planning.TrafficForecast.Alternative;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Fits a demand to the counts, and simulates each alternative beside things as they are. The same inputs give the same
@@ -40,6 +37,12 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
 
     /** Counts show the traffic that got through, not what waited. Plans are therefore also tried with this much more. */
     private static final List<Double> EXTRA_TRAFFIC = List.of(0.2, 0.1, 0.0);
+
+    /** A side road with a longer mean delay is overloaded: level of service F in the Highway Capacity Manual, chapter 20. */
+    private static final double MAX_SIDE_ROAD_DELAY_SECONDS = 50;
+
+    /** A side road with a smaller share of the trips hardly changes their mean time. */
+    private static final double MIN_SIDE_ROAD_SHARE = 0.02;
 
     /** How far actuated control may extend a green, in percent of its present duration. */
     private static final List<Integer> EXTENSIONS = List.of(100, 150, 200);
@@ -62,7 +65,9 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
             model.setObstructions(obstructions);
             List<Run> baseline = obstructions.isEmpty() ? fitted.baseline : model.simulate(network.currentPlan());
             List<Alternative> alternatives = new ArrayList<>();
-            for (TrafficPlan plan : generatePlans(model, controllers)) {
+            List<String> overloaded = findOverloadedSideRoads(fitted.baseline);
+            TrafficPlanner bounded = new TrafficPlanner(sumo, network.freezeSignalsBehind(overloaded));
+            for (TrafficPlan plan : bounded.generatePlans(model, controllers)) {
                 alternatives.add(Alternative.of(plan, model.simulate(plan), baseline));
             }
             if (!diversions.isEmpty()) {
@@ -73,13 +78,14 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
                 }
             }
             alternatives.sort(BEST_FIRST);
-            return new TrafficForecast(fitted.fit, Run.meanTrips(baseline), List.copyOf(alternatives));
+            return new TrafficForecast(fitted.fit, Run.meanTrips(baseline), List.copyOf(alternatives), overloaded);
         });
     }
 
     @Override
     public TrafficForecast forecastObstruction(TurningCounts counts, Obstruction obstruction) throws IOException {
-        if (counts.turns().stream().noneMatch(turn -> List.of(turn.from(), turn.to()).contains(obstruction.edge()))) {
+        if (counts.turns().stream()
+                .noneMatch(turn -> List.of(turn.from(), turn.to()).contains(obstruction.edge()))) {
             throw new PlanningException("uncounted-road", obstruction.edge());
         }
         return withModel(counts, fitted -> {
@@ -88,7 +94,7 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
             return new TrafficForecast(
                     fitted.fit,
                     Run.meanTrips(fitted.baseline),
-                    List.of(Alternative.of(plan, fitted.model.simulate(plan), fitted.baseline)));
+                    List.of(Alternative.of(plan, fitted.model.simulate(plan), fitted.baseline)), List.of());
         });
     }
 
@@ -122,8 +128,10 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
         for (double extra : EXTRA_TRAFFIC) {
             model.setExtraTraffic(extra);
             List<Run> runs = model.simulate(network.currentPlan());
-            double shortest =
-                    runs.stream().mapToDouble(run -> run.trips().seconds()).min().orElseThrow();
+            double shortest = runs.stream()
+                    .mapToDouble(run -> run.trips().seconds())
+                    .min()
+                    .orElseThrow();
             if (runs.stream()
                     .map(Run::trips)
                     .allMatch(run -> run.unfinished() + run.teleports() <= MAX_STUCK_SHARE * run.trips()
@@ -132,6 +140,21 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
             }
         }
         throw new PlanningException("gridlocked", "");
+    }
+
+    /**
+     * The counts of such a road show its capacity, and not its queue. A plan that lowers this capacity a little would do
+     * much more harm than the model shows.
+     */
+    private List<String> findOverloadedSideRoads(List<Run> runs) {
+        return network.sideRoads().keySet().stream()
+                .filter(edge -> network.roads().edges().containsKey(edge))
+                .filter(edge -> runs.stream()
+                        .allMatch(run -> run.load(edge).vehicles() >= MIN_SIDE_ROAD_SHARE * run.trips().trips()
+                                && run.load(edge).seconds() - network.roads().edges().get(edge).freeFlowSeconds()
+                                        > MAX_SIDE_ROAD_DELAY_SECONDS))
+                .sorted()
+                .toList();
     }
 
     private List<TrafficPlan> generatePlans(DemandModel model, Controllers controllers) throws IOException {

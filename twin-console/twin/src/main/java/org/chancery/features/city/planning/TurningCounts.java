@@ -1,6 +1,5 @@
 package org.chancery.features.city.planning;
 
-import java.util.SortedMap;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -13,9 +12,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
@@ -36,7 +35,7 @@ public record TurningCounts(int interval, List<Count> counts) {
     public static final int LONG_INTERVAL = 900;
 
     public static final int MAX_PERIOD_SECONDS = 4 * 3_600;
-    
+
     /** No turn carries more in one interval. */
     public static final int MAX_VEHICLES = 3_000;
 
@@ -95,7 +94,8 @@ public record TurningCounts(int interval, List<Count> counts) {
     }
 
     /** Counts the given turns in SUMO's route output with exit times. Turns that nobody made count as 0. */
-    public static TurningCounts ofRoutes(Path routes, Set<Turn> turns, int start, int end, int interval) throws IOException {
+    public static TurningCounts ofRoutes(Path routes, Set<Turn> turns, int start, int end, int interval)
+            throws IOException {
         Map<Map.Entry<Turn, Integer>, Integer> vehicles = new HashMap<>();
         SumoXml.read(routes, (name, route) -> {
             if (name.equals("route") && route.getValue("exitTimes") != null) {
@@ -103,8 +103,7 @@ public record TurningCounts(int interval, List<Count> counts) {
                 String[] exits = route.getValue("exitTimes").split(" ");
                 for (int i = 0; i < Math.min(edges.length - 1, exits.length); i++) {
                     int index = (int) Math.floor(Double.parseDouble(exits[i]) / interval);
-                    vehicles.merge(
-                            Map.entry(new Turn(edges[i], edges[i + 1]), index * interval), 1, Integer::sum);
+                    vehicles.merge(Map.entry(new Turn(edges[i], edges[i + 1]), index * interval), 1, Integer::sum);
                 }
             }
         });
@@ -165,16 +164,21 @@ public record TurningCounts(int interval, List<Count> counts) {
     /** Returns the same counts, beginning at another time. */
     TurningCounts startingAt(int second) {
         int shift = second - start();
-        return new TurningCounts(interval, counts.stream()
-                .map(count -> new Count(count.turn(), count.start() + shift, count.vehicles()))
-                .toList());
+        return new TurningCounts(
+                interval,
+                counts.stream()
+                        .map(count -> new Count(count.turn(), count.start() + shift, count.vehicles()))
+                        .toList());
     }
 
     /** Returns the counts in the format that {@link #read} reads. */
     public String toCsv() {
         return counts.stream()
                 .map(count -> CSVFormat.DEFAULT.format(
-                        count.turn().from(), count.turn().to(), LocalTime.ofSecondOfDay(count.start()), count.vehicles()))
+                        count.turn().from(),
+                        count.turn().to(),
+                        LocalTime.ofSecondOfDay(count.start()),
+                        count.vehicles()))
                 .collect(Collectors.joining("\n", "from,to,start,vehicles\n", "\n"));
     }
 
@@ -200,6 +204,8 @@ public record TurningCounts(int interval, List<Count> counts) {
                         count.turn().to(),
                         Math.round((double) count.vehicles() * seconds / interval)))
                 .collect(Collectors.joining(
-                        "", SumoXml.format("<interval begin='%d' end='%d'>\n", start, start + seconds), "</interval>\n"));
+                        "",
+                        SumoXml.format("<interval begin='%d' end='%d'>\n", start, start + seconds),
+                        "</interval>\n"));
     }
 }

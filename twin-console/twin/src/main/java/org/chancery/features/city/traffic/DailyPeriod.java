@@ -1,6 +1,5 @@
 package org.chancery.features.city.traffic;
 
-import java.util.Locale;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.chancery.features.city.planning.TurningCounts;
 import org.chancery.features.city.twin.ReadingWindow;

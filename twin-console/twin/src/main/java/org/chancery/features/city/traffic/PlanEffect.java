@@ -53,23 +53,27 @@ public record PlanEffect(double without, double with, int comparable, double mar
     }
 
     private static List<Map<String, RoadTraffic>> measureRoads(TrafficHistory history, Stream<ReadingWindow> windows) {
-        return windows.map(history::measureRoads).filter(roads -> !roads.isEmpty()).toList();
+        return windows.map(history::measureRoads)
+                .filter(roads -> !roads.isEmpty())
+                .toList();
     }
 
     /** Uses the roads that have readings in all the plan's periods, and the other periods that have all these roads. */
     static Optional<PlanEffect> compare(List<Map<String, RoadTraffic>> with, List<Map<String, RoadTraffic>> others) {
         Set<String> roads = new HashSet<>(with.getFirst().keySet());
         with.forEach(period -> roads.retainAll(period.keySet()));
-        roads.removeIf(road -> others.stream().filter(it -> it.containsKey(road)).count() < others.size() * 0.9);
-        ToDoubleFunction<Map<String, RoadTraffic>> flow =
-                period -> roads.stream().mapToDouble(road -> period.get(road).flow()).sum();
+        roads.removeIf(
+                road -> others.stream().filter(it -> it.containsKey(road)).count() < others.size() * 0.9);
+        ToDoubleFunction<Map<String, RoadTraffic>> flow = period ->
+                roads.stream().mapToDouble(road -> period.get(road).flow()).sum();
         ToDoubleFunction<Map<String, RoadTraffic>> seconds = period -> roads.stream()
                         .map(period::get)
                         .mapToDouble(road -> road.flow() * road.seconds())
                         .sum()
                 / flow.applyAsDouble(period);
         double usualFlow = with.stream().mapToDouble(flow).average().orElseThrow();
-        double[] planned = with.stream().mapToDouble(seconds).filter(Double::isFinite).toArray();
+        double[] planned =
+                with.stream().mapToDouble(seconds).filter(Double::isFinite).toArray();
         double[] unplanned = others.stream()
                 .filter(period -> period.keySet().containsAll(roads)
                         && Math.abs(flow.applyAsDouble(period) / usualFlow - 1) <= MAX_FLOW_DIFFERENCE)
@@ -100,6 +104,8 @@ public record PlanEffect(double without, double with, int comparable, double mar
 
     private static double sumOfSquares(double[] values) {
         double mean = mean(values);
-        return DoubleStream.of(values).map(value -> (value - mean) * (value - mean)).sum();
+        return DoubleStream.of(values)
+                .map(value -> (value - mean) * (value - mean))
+                .sum();
     }
 }

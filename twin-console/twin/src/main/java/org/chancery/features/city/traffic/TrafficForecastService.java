@@ -1,7 +1,5 @@
 package org.chancery.features.city.traffic;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
@@ -14,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
@@ -34,6 +32,8 @@ import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.ledger.Sha256;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Forecasts traffic from the detectors' turning counts. A case's forecast is stored in the journal. An operator's what-if
@@ -166,7 +166,8 @@ public final class TrafficForecastService implements AutoCloseable {
                 .or(() -> readModel
                         .document(ForecastDocument.COLLECTION, id)
                         .filter(json -> Sha256.base64Url(json).equals(id))
-                        .map(json -> remembered.get(id, _ -> CompletableFuture.completedFuture(ForecastDocument.parse(json)))));
+                        .map(json -> remembered.get(
+                                id, _ -> CompletableFuture.completedFuture(ForecastDocument.parse(json)))));
     }
 
     private record CountedPeriod(ReadingWindow window, TurningCounts counts) {
@@ -179,13 +180,15 @@ public final class TrafficForecastService implements AutoCloseable {
     /** Returns the latest of the most complete counts that were taken under the normal timings. */
     private CountedPeriod findCounts(TrafficModel model, Optional<DailyPeriod> period) throws PlanningException {
         TrafficHistory history = new TrafficHistory(model, readModel);
-        return period.map(daily -> daily.before(clock.instant(), MAX_COUNT_AGE, zone).toList())
+        return period
+                .map(daily -> daily.before(clock.instant(), MAX_COUNT_AGE, zone).toList())
                 .orElseGet(() -> List.of(ReadingWindow.before(clock.instant().truncatedTo(ChronoUnit.SECONDS), RECENT)))
                 .stream()
                 .filter(window -> !history.hadPlan(window))
                 .map(window -> new CountedPeriod(window, history.countTurns(window)))
                 .filter(counted -> counted.counts.total() > 0)
-                .max(Comparator.comparingInt((CountedPeriod counted) -> counted.counts.counts().size())
+                .max(Comparator.comparingInt((CountedPeriod counted) ->
+                                counted.counts.counts().size())
                         .thenComparing(counted -> counted.window.from()))
                 .orElseThrow(() -> new PlanningException("no-counts", ""));
     }

@@ -41,10 +41,13 @@ public record TrafficHistory(TrafficModel model, TwinReadModel readModel) {
     /** Returns the counts of each approach that has them for the whole window. They begin at second 0. */
     TurningCounts countTurns(ReadingWindow window) {
         SortedMap<String, List<TurningCounts.Count>> byEdge = new TreeMap<>();
-        detectors().forEach(detector -> model.observedEdges(detector)
-                .forEach(edge -> countTurns(detector, edge.key(), window)
-                        .ifPresent(counts -> byEdge.putIfAbsent(edge.key(), counts))));
-        return new TurningCounts(TurningCounts.SHORT_INTERVAL, byEdge.values().stream().flatMap(List::stream).toList());
+        detectors()
+                .forEach(detector -> model.observedEdges(detector)
+                        .forEach(edge -> countTurns(detector, edge.key(), window)
+                                .ifPresent(counts -> byEdge.putIfAbsent(edge.key(), counts))));
+        return new TurningCounts(
+                TurningCounts.SHORT_INTERVAL,
+                byEdge.values().stream().flatMap(List::stream).toList());
     }
 
     private Optional<List<TurningCounts.Count>> countTurns(CityEntity detector, String edge, ReadingWindow window) {
@@ -69,9 +72,11 @@ public record TrafficHistory(TrafficModel model, TwinReadModel readModel) {
                 return Optional.empty();
             }
             for (String exit : exits) {
-                int sum = reports.stream().mapToInt(it -> it.getOrDefault(exit, 0)).sum();
-                counts.add(new TurningCounts.Count(
-                        new Turn(edge, exit), start, (int) Math.min(TurningCounts.MAX_VEHICLES, Math.round(sum / completeness))));
+                int sum = reports.stream()
+                        .mapToInt(it -> it.getOrDefault(exit, 0))
+                        .sum();
+                counts.add(new TurningCounts.Count(new Turn(edge, exit), start, (int)
+                        Math.min(TurningCounts.MAX_VEHICLES, Math.round(sum / completeness))));
             }
         }
         return Optional.of(counts);

@@ -66,13 +66,15 @@ public record TrafficModel(SignalNetwork network, Controllers controllers, List<
     public List<Diversion> findDiversions(CityState city) {
         List<Obstruction> incidents = findIncidents(city);
         return city.ofType(CityVocabulary.SIGN).stream()
-                .map(sign -> new Diversion(sign.id(), network.roads().findCarRoute(sign.links(CityVocabulary.DIVERSION))))
+                .map(sign ->
+                        new Diversion(sign.id(), network.roads().findCarRoute(sign.links(CityVocabulary.DIVERSION))))
                 .filter(diversion -> diversion.edges().size() > 1
                         && incidents.stream().noneMatch(it -> diversion.edges().contains(it.edge())))
                 .toList();
     }
 
     Stream<RoadNetwork.Edge> observedEdges(CityEntity detector) {
-        return detector.links(CityVocabulary.OBSERVES).stream().flatMap(road -> network.roads().findEdge(road).stream());
+        return detector.links(CityVocabulary.OBSERVES).stream()
+                .flatMap(road -> network.roads().findEdge(road).stream());
     }
 }

@@ -40,15 +40,18 @@ public record TwinConfig(
     }
 
     public TwinConfig withIngest(IngestConfig newIngest) {
-        return new TwinConfig(directory, clock, newIngest, zone, simulation, notificationPolicy, retention, trafficModel);
+        return new TwinConfig(
+                directory, clock, newIngest, zone, simulation, notificationPolicy, retention, trafficModel);
     }
 
     public TwinConfig withZone(ZoneId newZone) {
-        return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy, retention, trafficModel);
+        return new TwinConfig(
+                directory, clock, ingest, newZone, simulation, notificationPolicy, retention, trafficModel);
     }
 
     public TwinConfig withSimulation(CitySimulator.Factory factory) {
-        return new TwinConfig(directory, clock, ingest, zone, Optional.of(factory), notificationPolicy, retention, trafficModel);
+        return new TwinConfig(
+                directory, clock, ingest, zone, Optional.of(factory), notificationPolicy, retention, trafficModel);
     }
 
     public TwinConfig withNotificationPolicy(NgsiService.NotificationPolicy policy) {

@@ -1,5 +1,8 @@
 package org.chancery.features.city.planning;
 
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -22,7 +25,7 @@ class SignalPlanValidatorTest {
     @BeforeEach
     void readNetwork(@TempDir Path directory) throws IOException {
         network = SignalNetwork.read(List.of(Files.writeString(directory.resolve("a.net.xml"), """
-                <net><tlLogic id="J" type="static">
+                <net><tlLogic id="J" type="static" programID="0">
                   <phase state="Gr" duration="60"/>
                   <phase state="yr" duration="4" minDur="1" maxDur="9"/>
                   <phase state="rr" duration="8"/>
@@ -70,17 +73,24 @@ class SignalPlanValidatorTest {
     }
 
     @Test
-    void sideRoadMustBeCountedOnlyIfTheQueueCanBlockIt(@TempDir Path directory) throws IOException {
+    void junctionMustBeCountedOnlyIfTheQueueCanBlockIt(@TempDir Path directory) throws IOException {
+        String edges = Stream.of("exit", "near", "far", "nearSide", "farSide")
+                .map("<edge id='%s'><lane id='%1$s_0' speed='14' length='150' shape='0,0 1,1'/></edge>"::formatted)
+                .collect(Collectors.joining());
         Path file = Files.writeString(directory.resolve("b.net.xml"), """
-                <net><lane id="near_0" length="150"/><lane id="far_0" length="150"/>
-                  <tlLogic id="J" type="static"><phase state="G" duration="60"/></tlLogic>
-                  <connection from="near" to="exit" tl="J" state="o"/>
-                  <connection from="far" to="near" state="M"/>
-                  <connection from="nearSide" to="near" state="m"/>
-                  <connection from="farSide" to="far" state="m"/></net>""");
+                <net>%s<tlLogic id="J" type="static" programID="0"><phase state="G" duration="60"/></tlLogic>
+                  <connection from="near" to="exit" %s tl="J" state="o"/>
+                  <connection from="far" to="near" %2$s state="M"/>
+                  <connection from="nearSide" to="near" %2$s state="m"/>
+                  <connection from="farSide" to="far" %2$s state="m"/></net>""".formatted(edges, "fromLane='0' toLane='0'"));
 
-        assertThat(SignalNetwork.read(List.of(file)).turnsToCount())
-                .containsExactlyInAnyOrder(new Turn("near", "exit"), new Turn("nearSide", "near"));
+        SignalNetwork junctions = SignalNetwork.read(List.of(file));
+
+        assertThat(junctions.turnsToCount())
+                .containsExactlyInAnyOrder(new Turn("near", "exit"), new Turn("far", "near"), new Turn("nearSide", "near"));
+        assertThat(junctions.sideRoads()).isEqualTo(Map.of("nearSide", "J"));
+        assertThat(junctions.programs().getFirst().toTimings()).isEqualTo("10-120");
+        assertThat(junctions.freezeSignalsBehind(List.of("nearSide")).programs().getFirst().toTimings()).isEqualTo("60");
     }
 
     private TrafficPlan replace(int index, Phase phase) {

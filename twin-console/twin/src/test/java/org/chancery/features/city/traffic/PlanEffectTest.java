@@ -15,7 +15,8 @@ class PlanEffectTest {
     /** SciPy's {@code ttest_ind([40, 44, 42], [50, 55, 48, 51]).confidence_interval()} gives −14.120 to −3.880. */
     @Test
     void marginIsThatOfStudentsTest() {
-        PlanEffect effect = PlanEffect.compare(days(1_000, 40, 44, 42), days(1_000, 50, 55, 48, 51)).orElseThrow();
+        PlanEffect effect = PlanEffect.compare(days(1_000, 40, 44, 42), days(1_000, 50, 55, 48, 51))
+                .orElseThrow();
 
         assertThat(effect.with() - effect.without()).isCloseTo(-9, within(1e-9));
         assertThat(effect.margin()).isCloseTo(5.120, within(0.01));
@@ -23,8 +24,8 @@ class PlanEffectTest {
 
     @Test
     void holidayIsNotComparable() {
-        List<Map<String, RoadTraffic>> others =
-                Stream.concat(days(1_000, 50, 50, 50).stream(), days(400, 20).stream()).toList();
+        List<Map<String, RoadTraffic>> others = Stream.concat(days(1_000, 50, 50, 50).stream(), days(400, 20).stream())
+                .toList();
 
         assertThat(PlanEffect.compare(days(1_000, 45), others)).contains(new PlanEffect(50, 45, 3, 0));
     }
@@ -38,10 +39,13 @@ class PlanEffectTest {
     void roadWhoseDetectorFailedUnderThePlanIsLeftOutOnAllDays() {
         Map<String, RoadTraffic> both = Map.of("main", new RoadTraffic(1_000, 50), "side", new RoadTraffic(100, 300));
 
-        assertThat(PlanEffect.compare(days(1_000, 50), List.of(both, both, both))).contains(new PlanEffect(50, 50, 3, 0));
+        assertThat(PlanEffect.compare(days(1_000, 50), List.of(both, both, both)))
+                .contains(new PlanEffect(50, 50, 3, 0));
     }
 
     private static List<Map<String, RoadTraffic>> days(double flow, double... seconds) {
-        return DoubleStream.of(seconds).mapToObj(time -> Map.of("main", new RoadTraffic(flow, time))).toList();
+        return DoubleStream.of(seconds)
+                .mapToObj(time -> Map.of("main", new RoadTraffic(flow, time)))
+                .toList();
     }
 }

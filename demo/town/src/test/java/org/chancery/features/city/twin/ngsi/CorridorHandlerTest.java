@@ -64,7 +64,8 @@ class CorridorHandlerTest {
         addRoute("D1D2", "D3D4", "409"); // shares a signal with Camphor Avenue
         city.operator.expect("DELETE /corridors/" + SyntheticCity.CORRIDOR, "409");
         city.operator.expect("DELETE /corridors/urn:ngsi-ld:Signal:D1", "404");
-        city.twin.append(NgsiBrokerFixture.reading(entity("Sign:A3B3").id(), "message", 0, "divert", ReadingQuality.TRUSTED));
+        city.twin.append(
+                NgsiBrokerFixture.reading(entity("Sign:A3B3").id(), "message", 0, "divert", ReadingQuality.TRUSTED));
         city.operator.expect("DELETE /entities/urn:ngsi-ld:Sign:A3B3/attrs/diversion", "409");
         city.operator.expect("PATCH /entities/" + SyntheticCity.CORRIDOR + " {weather:'hail'}", "400");
         city.operator.expect("POST /entities {id:'urn:ngsi-ld:Gateway:own',type:'Gateway'}", "403");

@@ -1,22 +1,19 @@
 package org.chancery.features.city.twin.workers;
 
-import java.util.HashMap;
-import org.chancery.features.city.twin.CannedForecaster;
-import org.chancery.features.city.twin.PlanCommand;
-import org.chancery.features.city.twin.DeviceCommand;
-import java.time.temporal.ChronoUnit;
-import java.time.DayOfWeek;
-import java.time.ZoneOffset;
-import java.time.temporal.TemporalAdjusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,9 +34,12 @@ import org.chancery.features.city.api.CityCaseService.Effect;
 import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.AlertEvidence;
+import org.chancery.features.city.twin.CannedForecaster;
 import org.chancery.features.city.twin.CaseArtifact;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.DeviceCommand;
+import org.chancery.features.city.twin.PlanCommand;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.ledger.Sha256;
@@ -107,7 +107,9 @@ class CityCasesTest {
         assertThat(city.twin.readModel().commands(number)).isEmpty();
 
         approve(number);
-        PlanCommand sent = PlanCommand.parse(city.twin.readModel().commands(number).getFirst().value()).orElseThrow();
+        PlanCommand sent = PlanCommand.parse(
+                        city.twin.readModel().commands(number).getFirst().value())
+                .orElseThrow();
         assertThat(sent.until()).isEqualTo(city.clock.instant().plus(Duration.ofHours(1)));
         assertThat(sent.setting()).isEqualTo(CannedForecaster.TIMINGS);
         assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly(sent.toValue());
@@ -119,8 +121,15 @@ class CityCasesTest {
         assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
         assertThat(engine.cases().view(AUDITOR, number).summary().title()).isEqualTo("香樟大道 / Camphor Avenue");
         assertThat(records(number))
-                .contains("\"planHash\":\"" + sent.plan(), "\"forecastHash\":\"", "\"change\":-18.2", "\"approval\":\"approve\"");
-        assertThat(cityCases.effects(100)).as("without days to compare").extracting(Effect::caseNumber).doesNotContain(number);
+                .contains(
+                        "\"planHash\":\"" + sent.plan(),
+                        "\"forecastHash\":\"",
+                        "\"change\":-18.2",
+                        "\"approval\":\"approve\"");
+        assertThat(cityCases.effects(100))
+                .as("without days to compare")
+                .extracting(Effect::caseNumber)
+                .doesNotContain(number);
     }
 
     @Test
@@ -144,7 +153,10 @@ class CityCasesTest {
 
         assertThat(city.twin.readModel().commands(number).stream()
                         .flatMap(command -> PlanCommand.parse(command.value()).stream())
-                        .map(command -> command.until().atZone(ZoneOffset.UTC).getDayOfWeek().name())
+                        .map(command -> command.until()
+                                .atZone(ZoneOffset.UTC)
+                                .getDayOfWeek()
+                                .name())
                         .reduce("", (days, day) -> days.endsWith(day) ? days : days + " " + day))
                 .isEqualTo(" THURSDAY MONDAY WEDNESDAY THURSDAY FRIDAY");
         complete(OPERATOR, number, "scheduled", STOP);
@@ -153,13 +165,28 @@ class CityCasesTest {
 
     /** Reports three mornings of a later month, and approves a plan from Thursday on. */
     private static String approveDailyPlan() {
-        city.clock.set(city.clock.instant().atZone(ZoneOffset.UTC).plusDays(30)
-                .with(TemporalAdjusters.next(DayOfWeek.SUNDAY)).withHour(12).toInstant());
+        city.clock.set(city.clock
+                .instant()
+                .atZone(ZoneOffset.UTC)
+                .plusDays(30)
+                .with(TemporalAdjusters.next(DayOfWeek.SUNDAY))
+                .withHour(12)
+                .toInstant());
         List.of(49, 51, 50).forEach(CityCasesTest::passMorning);
         city.reportTurns(60, CannedForecaster.TURNS);
-        String number = openCase("ctt", Map.of(
-                "subject", city.onCorridor(CityVocabulary.SIGNAL).getFirst(),
-                "rule", "manual", "days", "weekdays", "from", "08:00", "hours", "1"));
+        String number = openCase(
+                "ctt",
+                Map.of(
+                        "subject",
+                        city.onCorridor(CityVocabulary.SIGNAL).getFirst(),
+                        "rule",
+                        "manual",
+                        "days",
+                        "weekdays",
+                        "from",
+                        "08:00",
+                        "hours",
+                        "1"));
         approve(number);
         return number;
     }
@@ -181,7 +208,10 @@ class CityCasesTest {
         approve(second);
 
         assertThat(city.twin.readModel().commands(second)).isEmpty();
-        assertThat(engine.tasks().open(OPERATOR, task(OPERATOR, second, "mend")).values().get("failures"))
+        assertThat(engine.tasks()
+                        .open(OPERATOR, task(OPERATOR, second, "mend"))
+                        .values()
+                        .get("failures"))
                 .asString()
                 .contains("the plan of case " + first + " is in force");
         complete(OPERATOR, second, "mend", Map.of("remedy", "leave", "remedyReason", "已有方案"));
@@ -278,7 +308,11 @@ class CityCasesTest {
         assertThat(artifacts.resolve(OPERATOR, number))
                 .allMatch(one -> records.contains(Sha256.base64Url(one.text().orElseThrow())))
                 .extracting(CaseArtifact::kind)
-                .containsExactly(CaseArtifact.Kind.EVIDENCE, CaseArtifact.Kind.FORECAST, CaseArtifact.Kind.ORDERS, CaseArtifact.Kind.ORDERS);
+                .containsExactly(
+                        CaseArtifact.Kind.EVIDENCE,
+                        CaseArtifact.Kind.FORECAST,
+                        CaseArtifact.Kind.ORDERS,
+                        CaseArtifact.Kind.ORDERS);
         assertThatThrownBy(() -> artifacts.resolve(INSPECTOR, number)).isInstanceOf(EngineException.NotFound.class);
 
         city.twin.append(new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, evidenceHash, Optional.of("{}")));
@@ -307,7 +341,9 @@ class CityCasesTest {
     }
 
     private static String records(String number) {
-        return engine.cases().auditTrail(AUDITOR, number).stream().map(step -> record(step.leaf())).collect(Collectors.joining());
+        return engine.cases().auditTrail(AUDITOR, number).stream()
+                .map(step -> record(step.leaf()))
+                .collect(Collectors.joining());
     }
 
     private static String storeEvidence(String evidence) {

@@ -1,26 +1,25 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.features.city.traffic.TrafficForecastService;
-import org.chancery.features.city.twin.CannedForecaster;
-import org.chancery.features.city.twin.TrafficModelFiles;
-import java.util.Optional;
-import java.time.ZoneId;
-import java.util.stream.IntStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.demo.town.SyntheticCity;
 import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.traffic.TrafficForecastService;
+import org.chancery.features.city.twin.CannedForecaster;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
@@ -29,7 +28,7 @@ import org.chancery.features.city.twin.DeviceCommandService;
 import org.chancery.features.city.twin.KnowledgeGraph;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
-import org.chancery.features.city.twin.ReadingSource;
+import org.chancery.features.city.twin.TrafficModelFiles;
 import org.chancery.features.city.twin.TwinFixture;
 import org.chancery.features.city.twin.rdf.JenaKnowledgeGraph;
 
@@ -58,7 +57,8 @@ final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, Auto
         twin = TwinFixture.start(directory, clock);
         twin.describe(SyntheticCity.entities(1, 0));
         model = CannedForecaster.writeModel(directory.resolve("model"));
-        forecasts = new TrafficForecastService(() -> model, CannedForecaster::new, twin.journal(), twin.readModel(), clock, ZONE);
+        forecasts = new TrafficForecastService(
+                () -> model, CannedForecaster::new, twin.journal(), twin.readModel(), clock, ZONE);
     }
 
     /** Builds the graph on first use, because it takes longer than the rest of a test, and few tests need it. */
@@ -80,7 +80,8 @@ final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, Auto
     }
 
     List<TwinJobHandler> handlers(CityServices services) {
-        return new CityJobHandlers(twin.journal(), twin.readModel(), this, this, forecasts, clock, ZONE).createAll(services);
+        return new CityJobHandlers(twin.journal(), twin.readModel(), this, this, forecasts, clock, ZONE)
+                .createAll(services);
     }
 
     /** Returns the ids of the entities of this type that link to the given entity. */
@@ -134,15 +135,25 @@ final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, Auto
 
     /** Reports these turns every 30 seconds of the last minutes. */
     void reportTurns(int minutes, String turns) {
-        twin.journal().append(IntStream.range(0, 2 * minutes)
-                .mapToObj(i -> new SensorReading(
-                        CannedForecaster.COUNTER, CityVocabulary.TURNS, clock.instant().minusSeconds(30L * i), turns, 1, ReadingQuality.TRUSTED))
-                .toList().reversed());
+        twin.journal()
+                .append(IntStream.range(0, 2 * minutes)
+                        .mapToObj(i -> new SensorReading(
+                                CannedForecaster.COUNTER,
+                                CityVocabulary.TURNS,
+                                clock.instant().minusSeconds(30L * i),
+                                turns,
+                                1,
+                                ReadingQuality.TRUSTED))
+                        .toList()
+                        .reversed());
     }
 
     void setIncident(String road, String incident) {
-        twin.describe(List.of(twin.readModel().now().entity(CityVocabulary.id(CityVocabulary.ROAD, road))
-                .orElseThrow().withProperty(CityVocabulary.INCIDENT, incident)));
+        twin.describe(List.of(twin.readModel()
+                .now()
+                .entity(CityVocabulary.id(CityVocabulary.ROAD, road))
+                .orElseThrow()
+                .withProperty(CityVocabulary.INCIDENT, incident)));
     }
 
     /** Advances by this many hours; one of the district's stations reports this index every hour. */

@@ -1,34 +1,30 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.features.city.twin.CannedForecaster;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
-import java.io.IOException;
-import java.util.HashMap;
-import org.chancery.engine.api.Actor;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
 
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.chancery.console.ManuallySetClock;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.model.TwinTopics;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.twin.CannedForecaster;
 import org.chancery.features.city.twin.CityEntity;
-import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.IngestFault;
 import org.chancery.features.city.twin.ReadingQuality;
@@ -37,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the job handlers without an engine. */
 class CityJobHandlersTest {
@@ -94,7 +92,11 @@ class CityJobHandlersTest {
 
         String hash = (String) runJob("twin-forecast", CORRIDOR).get("forecastHash");
 
-        assertThat(city.forecasts.find(Actor.TWIN, hash).orElseThrow().resultNow().counts())
+        assertThat(city.forecasts
+                        .find(Actor.TWIN, hash)
+                        .orElseThrow()
+                        .resultNow()
+                        .counts())
                 .contains("A3B3,B3C3,00:00,140", "A3B3,B3C3,00:10,140", "A3B3,B3B2,00:00,10");
     }
 
@@ -103,14 +105,17 @@ class CityJobHandlersTest {
     void gapsAndUnknownTurnsGiveNoForecast(int minutes, String turns) {
         city.reportTurns(minutes, turns);
 
-        assertThat(runJob("twin-forecast", CORRIDOR)).containsEntry("forecast", "no-counts").containsEntry("planHash", null);
+        assertThat(runJob("twin-forecast", CORRIDOR))
+                .containsEntry("forecast", "no-counts")
+                .containsEntry("planHash", null);
     }
 
     @Test
     void placeOutsideTheModelGetsNoPlanForOtherSignals() {
         city.reportTurns(15, CannedForecaster.TURNS);
 
-        assertThat(runJob("twin-forecast", CityVocabulary.id(CityVocabulary.SIGNAL, "B1"))).containsEntry("forecast", "outside");
+        assertThat(runJob("twin-forecast", CityVocabulary.id(CityVocabulary.SIGNAL, "B1")))
+                .containsEntry("forecast", "outside");
     }
 
     @Test
@@ -139,16 +144,14 @@ class CityJobHandlersTest {
                 .containsEntry("signalsFailed", 1L)
                 .containsEntry("orders", 0L);
         assertThat(runJob(job("twin-plan", Map.of("plan", "NONE")))).containsEntry("notApplied", 0L);
-        assertThat(city.reportedValues(List.of(signal), CityVocabulary.PROGRAMME)).containsOnly("normal");
+        assertThat(city.reportedValues(List.of(signal), CityVocabulary.PROGRAMME))
+                .containsOnly("normal");
     }
 
     @Test
     void whyAnOrderFailedIsReportedInWords() {
         city.failing.put(city.onCorridor(CityVocabulary.SIGNAL).getFirst(), "no-answer");
-        assertThat(runJob(orderJob())
-                        .get("failures"))
-                .asString()
-                .endsWith(": 设备没有应答 / the device did not answer");
+        assertThat(runJob(orderJob()).get("failures")).asString().endsWith(": 设备没有应答 / the device did not answer");
     }
 
     @Test
@@ -198,7 +201,12 @@ class CityJobHandlersTest {
                 .document(DeviceCommandIssuer.COLLECTION, (String) result.get("ordersHash"))
                 .orElseThrow();
         assertThat(Sha256.base64Url(stored)).isEqualTo(result.get("ordersHash"));
-        assertThat(stored).contains(" SENT\n", " CONFIRMED\n", "read 2026-11-23T00:00:00Z 7 ", " " + CannedForecaster.TIMINGS + "\n");
+        assertThat(stored)
+                .contains(
+                        " SENT\n",
+                        " CONFIRMED\n",
+                        "read 2026-11-23T00:00:00Z 7 ",
+                        " " + CannedForecaster.TIMINGS + "\n");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import java.util.stream.Stream;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
@@ -170,7 +170,12 @@ class CityActionBar extends Div {
                 .filter(Predicate.not(String::isEmpty))
                 .map(known -> new Action(
                         "open",
-                        () -> openCaseForm(context, known, feature.id(), List.of(), () -> Map.of("value", feature.trustedValue().orElse(0.0)))));
+                        () -> openCaseForm(
+                                context,
+                                known,
+                                feature.id(),
+                                List.of(),
+                                () -> Map.of("value", feature.trustedValue().orElse(0.0)))));
     }
 
     /**
@@ -180,11 +185,16 @@ class CityActionBar extends Div {
      * @param moreFacts reads them
      */
     static Form openCaseForm(
-            CityContext context, String service, String subject, List<LabelledField> fields, Supplier<Map<String, ?>> moreFacts) {
+            CityContext context,
+            String service,
+            String subject,
+            List<LabelledField> fields,
+            Supplier<Map<String, ?>> moreFacts) {
         LabelledField reason = reasonField(context.formatter(), "");
         String key = UUID.randomUUID().toString(); // a retry after an unknown outcome opens no second case
         return new Form(Stream.concat(fields.stream(), Stream.of(reason)).toList(), () -> {
-            Map<String, Object> facts = new HashMap<>(Map.of("alert", "", "evidence", "", "rule", "manual", "value", 0.0));
+            Map<String, Object> facts =
+                    new HashMap<>(Map.of("alert", "", "evidence", "", "rule", "manual", "value", 0.0));
             facts.putAll(Map.of("priority", MANUAL_PRIORITY, "threshold", 0.0, "reason", reason.value()));
             facts.putAll(moreFacts.get());
             facts.put(CityCaseService.SUBJECT, subject);

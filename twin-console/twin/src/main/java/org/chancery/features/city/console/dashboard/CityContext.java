@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.features.city.traffic.TrafficForecastService;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.chancery.console.account.AccountStore;
@@ -10,6 +9,7 @@ import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.TwinReadModel;
 

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.features.city.twin.PlanCommand;
 import java.text.NumberFormat;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -14,6 +13,7 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.PlanCommand;
 
 /** Formats city data in the user's language. Codes without a translation, such as third-party ones, are shown as is. */
 record CityFormatter(

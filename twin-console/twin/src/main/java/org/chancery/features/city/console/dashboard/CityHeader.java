@@ -33,11 +33,7 @@ class CityHeader extends Div {
     }
 
     /** @param broken the unusable rule decisions, each with the reason */
-    void show(
-            CityViewModel view,
-            ReadingSource dataSource,
-            IngestService.Status ingest,
-            Map<String, String> broken) {
+    void show(CityViewModel view, ReadingSource dataSource, IngestService.Status ingest, Map<String, String> broken) {
         source.show(
                 Widgets.span(
                         dataSource == ReadingSource.DEVICES ? "tag" : "tag city-unreal",

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.locationtech.jts.geom.Geometry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +12,7 @@ import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.tiles.MapTileProperties;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.locationtech.jts.geom.Geometry;
 
 /** The map. The server sends its settings and a few pins; the browser fetches shapes and grades itself. */
 class CityMapComponent extends ClientRenderedComponent {
@@ -83,7 +83,8 @@ class CityMapComponent extends ClientRenderedComponent {
                 GeoJsonBuilder.collection(
                         overlay.stream()
                                 .map(road -> GeoJsonBuilder.feature(
-                                        Optional.of(road.line()), Map.of("trend", road.trend(), "label", road.label()))),
+                                        Optional.of(road.line()),
+                                        Map.of("trend", road.trend(), "label", road.label()))),
                         Map.of()));
         all.put("key", subject.orElse(location.has(Param.STREET) ? location.selectionKey() : ""));
         all.put(

@@ -1,7 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.features.city.traffic.TrafficForecastService;
-import org.springframework.beans.factory.ObjectProvider;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Code;
@@ -27,6 +25,8 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.tiles.MapTileProperties;
+import org.chancery.features.city.traffic.TrafficForecastService;
+import org.springframework.beans.factory.ObjectProvider;
 
 /** The city operations view, live or at a past time, as a map, a table or a wall display. */
 @Route("city")

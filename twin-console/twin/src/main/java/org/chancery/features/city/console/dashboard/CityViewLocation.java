@@ -137,7 +137,16 @@ record CityViewLocation(Map<Param, String> params) {
     }
 
     CityViewLocation withoutSelection() {
-        return without(Param.ENTITY, Param.ATTRIBUTE, Param.READING, Param.ALERT, Param.CASE, Param.STREET, Param.FIND, Param.FORECAST, Param.PLAN);
+        return without(
+                Param.ENTITY,
+                Param.ATTRIBUTE,
+                Param.READING,
+                Param.ALERT,
+                Param.CASE,
+                Param.STREET,
+                Param.FIND,
+                Param.FORECAST,
+                Param.PLAN);
     }
 
     /** @param kind {@code ENTITY}, {@code ALERT}, {@code CASE}, {@code STREET}, {@code FIND} or {@code FORECAST} */

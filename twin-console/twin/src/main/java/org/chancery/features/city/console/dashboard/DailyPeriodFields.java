@@ -26,15 +26,23 @@ record DailyPeriodFields(LabelledField days, LabelledField from, LabelledField h
                 select(formatter, "from", STARTS, UnaryOperator.identity()),
                 select(formatter, "hours", HOURS, UnaryOperator.identity()));
         fields.showTimes(false);
-        fields.days.inputElement().addPropertyChangeListener(
-                "value", "change", _ -> fields.showTimes(!List.of("", NOW).contains(fields.days.value())));
+        fields.days
+                .inputElement()
+                .addPropertyChangeListener(
+                        "value",
+                        "change",
+                        _ -> fields.showTimes(!List.of("", NOW).contains(fields.days.value())));
         return fields;
     }
 
     private static LabelledField select(
             CityFormatter formatter, String name, List<String> options, UnaryOperator<String> labels) {
         return LabelledField.select(
-                "city-period-" + name, formatter.t("city.period." + name), formatter.t("city.act.unchosen"), options, labels);
+                "city-period-" + name,
+                formatter.t("city.period." + name),
+                formatter.t("city.act.unchosen"),
+                options,
+                labels);
     }
 
     private void showTimes(boolean shown) {

@@ -43,7 +43,8 @@ class ForecastPanel extends CityDetailPanel {
                 .filter(artifact -> artifact.kind() == CaseArtifact.Kind.FORECAST)
                 .findFirst()
                 .map(artifact -> CityViewModel.link(
-                        CityViewLocation.DEFAULT.with(Param.FORECAST, artifact.hash()), formatter.t("city.forecast.link")));
+                        CityViewLocation.DEFAULT.with(Param.FORECAST, artifact.hash()),
+                        formatter.t("city.forecast.link")));
     }
 
     @Override
@@ -82,16 +83,20 @@ class ForecastPanel extends CityDetailPanel {
                 .orElse(forecast.alternatives().getFirst());
         List<Component> parts = new ArrayList<>();
         document.obstructions().forEach(obstruction -> parts.add(new Paragraph(describe(view, obstruction))));
+        forecast.overloadedRoads().forEach(edge -> parts.add(new Paragraph(view.t("city.plan.overloaded", view.name(roadId(edge))))));
         if (chosen.stranded() > 0) {
             parts.add(Widgets.box("inset", new Span(view.t("city.forecast.stranded", chosen.stranded()))));
         }
-        if (chosen.trips().unfinished() + chosen.trips().teleports() > 0.02 * chosen.trips().trips()) {
+        if (chosen.trips().unfinished() + chosen.trips().teleports()
+                > 0.02 * chosen.trips().trips()) {
             parts.add(Widgets.box("inset", new Span(view.t("city.forecast.standstill"))));
         }
         if (forecast.alternatives().size() > 1) {
             parts.add(section(
                     view.t("city.forecast.plans"),
-                    forecast.alternatives().stream().map(it -> planEntry(view, forecast, it, chosen)).toList()));
+                    forecast.alternatives().stream()
+                            .map(it -> planEntry(view, forecast, it, chosen))
+                            .toList()));
         }
         parts.add(shortSection(view, "city.forecast.roads", chosen.roads(), road -> roadEntry(view, road)));
         parts.add(Widgets.hint(view.t(
@@ -101,8 +106,14 @@ class ForecastPanel extends CityDetailPanel {
                 forecast.fit())));
         content.show(parts);
         overlay = Stream.concat(
-                        chosen.roads().stream().flatMap(road -> toOverlay(
-                                view, road.edge(), trend(road.seconds()), view.t("city.forecast.label", road.seconds().mean()))),
+                        chosen.roads().stream()
+                                .flatMap(road -> toOverlay(
+                                        view,
+                                        road.edge(),
+                                        trend(road.seconds()),
+                                        view.t(
+                                                "city.forecast.label",
+                                                road.seconds().mean()))),
                         document.obstructions().stream().flatMap(it -> toOverlay(view, it.edge(), "obstructed", "")))
                 .toList();
         return view.t("city.forecast.result." + trend(chosen.percent()), percent(view, chosen.percent()));
@@ -110,17 +121,20 @@ class ForecastPanel extends CityDetailPanel {
 
     private static String describe(CityViewModel view, Obstruction obstruction) {
         return view.t(
-                "city.forecast.assumes." + (obstruction.closed() ? "closed" : "lane"), view.name(roadId(obstruction.edge())));
+                "city.forecast.assumes." + (obstruction.closed() ? "closed" : "lane"),
+                view.name(roadId(obstruction.edge())));
     }
 
-    private static Div planEntry(CityViewModel view, TrafficForecast forecast, Alternative alternative, Alternative chosen) {
+    private static Div planEntry(
+            CityViewModel view, TrafficForecast forecast, Alternative alternative, Alternative chosen) {
         String name = alternative.plan().name();
         String timings = view.formatter().label("city.forecast.plan.", name.replace("+diversion", ""));
         Anchor link = CityViewModel.link(
                 view.location().with(Param.PLAN, name),
                 alternative.plan().diversions().isEmpty() ? timings : view.t("city.forecast.diverted", timings));
         link.getElement().setAttribute("aria-current", String.valueOf(alternative == chosen));
-        Div entry = Widgets.box("city-step", new Div(link), mark(alternative.percent(), percent(view, alternative.percent())));
+        Div entry = Widgets.box(
+                "city-step", new Div(link), mark(alternative.percent(), percent(view, alternative.percent())));
         if (forecast.recommended().equals(Optional.of(alternative))) {
             entry.add(Widgets.span("tag", view.t("city.forecast.recommended")));
         }

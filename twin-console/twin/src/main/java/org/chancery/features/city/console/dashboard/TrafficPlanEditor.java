@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import java.util.stream.Stream;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import java.net.URLEncoder;
@@ -8,8 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
@@ -150,11 +148,16 @@ record TrafficPlanEditor(CityContext context, CityViewModel view, CityEntity sel
                     List.of("closed", "lane"),
                     option -> view.t("city.forecast.obstruction." + option));
             DailyPeriodFields period = DailyPeriodFields.create(context.formatter());
-            return new Form(Stream.concat(Stream.of(change), period.all().stream()).toList(), () -> {
-                String id = context.forecasts()
-                        .startWhatIf(context.actor(), selected.id(), change.value().equals("closed"), period.toPeriod());
-                view.location().withSelection(Param.FORECAST, id).navigate();
-            });
+            return new Form(
+                    Stream.concat(Stream.of(change), period.all().stream()).toList(), () -> {
+                        String id = context.forecasts()
+                                .startWhatIf(
+                                        context.actor(),
+                                        selected.id(),
+                                        change.value().equals("closed"),
+                                        period.toPeriod());
+                        view.location().withSelection(Param.FORECAST, id).navigate();
+                    });
         });
     }
 

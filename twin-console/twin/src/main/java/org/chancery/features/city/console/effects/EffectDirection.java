@@ -12,7 +12,8 @@ enum EffectDirection {
     /** A change in an analyst-defined quantity whose desirable direction is unknown. */
     OTHER;
 
-    private static final Set<String> LESS_IS_BETTER = Set.of(CityVocabulary.ROAD_TIME, CityVocabulary.TRAVEL_TIME, CityVocabulary.AQI);
+    private static final Set<String> LESS_IS_BETTER =
+            Set.of(CityVocabulary.ROAD_TIME, CityVocabulary.TRAVEL_TIME, CityVocabulary.AQI);
     private static final Set<String> MORE_IS_BETTER = Set.of("trusted");
 
     /** The natural relative variation of readings from one quarter of an hour to the next. */

@@ -1,9 +1,9 @@
 package org.chancery.features.city.twin.ngsi;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -134,11 +134,16 @@ record CorridorHandler(EntityWriter writer, Predicate<String> hasOpenCase) {
     static boolean hasActiveMeasure(CityState city, CityEntity device) {
         return TrafficControl.of(device)
                 .filter(control -> {
-                    Optional<SensorReading> reading = Optional.ofNullable(city.reported(device.id()).get(control.attribute()));
-                    Optional<DeviceCommand> unconfirmed = Optional.ofNullable(city.desired(device.id()).get(control.attribute()))
+                    Optional<SensorReading> reading =
+                            Optional.ofNullable(city.reported(device.id()).get(control.attribute()));
+                    Optional<DeviceCommand> unconfirmed = Optional.ofNullable(
+                                    city.desired(device.id()).get(control.attribute()))
                             .filter(command -> !command.stage().isFinal()
-                                    || reading.filter(it -> it.at().isAfter(command.at())).isEmpty());
-                    return Stream.concat(reading.map(SensorReading::value).stream(), unconfirmed.map(DeviceCommand::value).stream())
+                                    || reading.filter(it -> it.at().isAfter(command.at()))
+                                            .isEmpty());
+                    return Stream.concat(
+                                    reading.map(SensorReading::value).stream(),
+                                    unconfirmed.map(DeviceCommand::value).stream())
                             .anyMatch(value -> !value.equals(control.normalValue()));
                 })
                 .isPresent();

@@ -1,7 +1,5 @@
 package org.chancery.features.city.twin.node;
 
-import org.chancery.features.city.twin.ReadingSource;
-import org.chancery.features.city.planning.TrafficForecaster;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -11,6 +9,8 @@ import java.util.Optional;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.planning.TrafficForecaster;
+import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
 import org.chancery.features.city.twin.CityEntity;
@@ -20,8 +20,8 @@ import org.chancery.features.city.twin.HttpIngestService;
 import org.chancery.features.city.twin.IngestConfig;
 import org.chancery.features.city.twin.IngestService;
 import org.chancery.features.city.twin.NgsiService;
+import org.chancery.features.city.twin.ReadingSource;
 import org.chancery.features.city.twin.SparqlService;
-import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
@@ -147,8 +147,9 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     private List<TwinJobHandler> createHandlers(TwinConfig config, CityServices services) {
         TwinReadModel unfiltered = replica.readModel();
         List<TwinJobHandler> handlers = new ArrayList<>(List.of(new TwinReadHandler(replica::requireCurrentReadModel)));
-        handlers.addAll(new CityJobHandlers(replica, unfiltered, graph, ingest, forecasts, config.clock(), config.zone())
-                .createAll(services));
+        handlers.addAll(
+                new CityJobHandlers(replica, unfiltered, graph, ingest, forecasts, config.clock(), config.zone())
+                        .createAll(services));
         return handlers;
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.features.city.twin.ReadingWindow;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.ReadingWindow;
 import org.chancery.features.city.twin.TwinReadModel;
 
 /**

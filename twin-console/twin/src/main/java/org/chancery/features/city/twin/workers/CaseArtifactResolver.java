@@ -1,14 +1,14 @@
 package org.chancery.features.city.twin.workers;
 
-import java.util.function.Function;
-import org.chancery.features.city.traffic.ForecastDocument;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.traffic.ForecastDocument;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
 import org.chancery.features.city.twin.TwinReadModel;
@@ -28,7 +28,8 @@ public record CaseArtifactResolver(Engine engine, TwinReadModel readModel) {
     public List<CaseArtifact> resolve(Actor reader, String caseNumber) {
         List<CaseArtifact> all = Stream.of(
                         findReferenced(caseNumber, "evidence", CaseArtifact.Kind.EVIDENCE, AlertEvidence.COLLECTION),
-                        findReferenced(caseNumber, "forecastHash", CaseArtifact.Kind.FORECAST, ForecastDocument.COLLECTION),
+                        findReferenced(
+                                caseNumber, "forecastHash", CaseArtifact.Kind.FORECAST, ForecastDocument.COLLECTION),
                         findReferenced(
                                 caseNumber, "ordersHash", CaseArtifact.Kind.ORDERS, DeviceCommandIssuer.COLLECTION))
                 .flatMap(Function.identity())

@@ -1,15 +1,15 @@
 package org.chancery.features.city.twin.workers;
 
-import java.time.ZoneId;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.DeviceCommandService;
 import org.chancery.features.city.twin.KnowledgeGraph;
-import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 

@@ -17,7 +17,9 @@ record CongestionHandler(TwinReadModel readModel, Clock clock) {
         CityEntity subject = context.requireSubjectEntity(readModel.now());
         List<CityEntity> entries = readModel.now().ofType(CityVocabulary.DETECTOR).stream()
                 .filter(detector -> detector.links(CityVocabulary.ON_CORRIDOR).contains(subject.id())
-                        && detector.value(CityVocabulary.ENTRY).filter(Boolean.TRUE::equals).isPresent()
+                        && detector.value(CityVocabulary.ENTRY)
+                                .filter(Boolean.TRUE::equals)
+                                .isPresent()
                         && !readModel.isPersonal(detector.id()))
                 .toList();
         ReadingWindow window = ReadingWindow.last(context.duration("window"), clock);

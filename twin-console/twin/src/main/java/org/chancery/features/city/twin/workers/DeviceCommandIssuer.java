@@ -1,7 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import java.util.function.Function;
-import org.chancery.features.city.twin.ReadingWindow;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,10 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.DeviceCommandService;
+import org.chancery.features.city.twin.ReadingWindow;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
@@ -128,7 +128,9 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
     Map<String, Object> recordRefusal(TwinJobContext context, String reason, String detail) {
         Map<String, Object> variables = recordResults(context, List.of(), false);
         variables.put("notApplied", 1L);
-        variables.put("failures", inBothLanguages(messages -> messages.getString(reason).formatted(detail)));
+        variables.put(
+                "failures",
+                inBothLanguages(messages -> messages.getString(reason).formatted(detail)));
         return variables;
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.features.city.twin.ReadingWindow;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.IngestFault;
 import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.features.city.twin.ReadingWindow;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinReadModel;
 

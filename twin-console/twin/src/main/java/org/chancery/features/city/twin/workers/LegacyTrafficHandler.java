@@ -12,7 +12,8 @@ record LegacyTrafficHandler(CongestionHandler congestion, TrafficPlanHandler pla
     /** Reports no demand, which makes that model end its plan as soon as traffic flows. */
     Map<String, Object> read(TwinJobContext context) {
         Map<String, Object> variables = new HashMap<>(congestion.read(context));
-        variables.putAll(Map.of("held", false, "measuresInForce", false, "incidents", 0L, "demand", 0.0, "minutes", 180L));
+        variables.putAll(
+                Map.of("held", false, "measuresInForce", false, "incidents", 0L, "demand", 0.0, "minutes", 180L));
         return variables;
     }
 

@@ -40,7 +40,9 @@ record TrafficForecastHandler(TrafficForecastService forecasts, TwinReadModel re
             document.forecast().recommended().ifPresent(best -> variables.putAll(describe(best)));
         } catch (PlanningException e) {
             variables.put("forecast", e.code());
-            variables.put("forecastDetail", e.detail().substring(0, Math.min(e.detail().length(), MAX_DETAIL_LENGTH)));
+            variables.put(
+                    "forecastDetail",
+                    e.detail().substring(0, Math.min(e.detail().length(), MAX_DETAIL_LENGTH)));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
@@ -60,7 +62,10 @@ record TrafficForecastHandler(TrafficForecastService forecasts, TwinReadModel re
                                 .filter(road -> road.seconds().mean() > 0)
                                 .limit(MAX_SLOWER_ROADS)
                                 .map(road -> String.format(
-                                        Locale.ROOT, "%s: +%.0f s", roadName(road.edge()), road.seconds().mean()))
+                                        Locale.ROOT,
+                                        "%s: +%.0f s",
+                                        roadName(road.edge()),
+                                        road.seconds().mean()))
                                 .collect(Collectors.joining("\n")));
     }
 

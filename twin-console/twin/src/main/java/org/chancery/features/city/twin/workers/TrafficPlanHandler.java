@@ -96,17 +96,22 @@ record TrafficPlanHandler(
         String hash = plan.hash();
         return Stream.concat(
                         plan.programs().stream()
-                                .filter(program -> !model.network().currentPlan().programs().contains(program))
+                                .filter(program -> !model.network()
+                                        .currentPlan()
+                                        .programs()
+                                        .contains(program))
                                 .map(program -> new DesiredSetting(
                                         TrafficModel.signalId(program),
                                         CityVocabulary.PROGRAMME,
-                                        PlanCommand.of(hash, until, program.toTimings()).toValue(),
+                                        PlanCommand.of(hash, until, program.toTimings())
+                                                .toValue(),
                                         false)),
                         plan.diversions().stream()
                                 .map(diversion -> new DesiredSetting(
                                         diversion.sign(),
                                         CityVocabulary.MESSAGE,
-                                        PlanCommand.of(hash, until, PlanCommand.DIVERT).toValue(),
+                                        PlanCommand.of(hash, until, PlanCommand.DIVERT)
+                                                .toValue(),
                                         false)))
                 .toList();
     }
@@ -158,12 +163,16 @@ record TrafficPlanHandler(
                 .toList();
         Optional<PlanEffect> effect = PlanEffect.measure(new TrafficHistory(loadModel(), readModel), planned, zone);
         Map<String, Object> variables = new HashMap<>(Map.of(
-                "periods", (long) planned.size(),
-                "comparablePeriods", (long) effect.map(PlanEffect::comparable).orElse(0),
-                "bestMeasured", TwinJobContext.round(effect.map(PlanEffect::bestChange).orElse(0.0)),
-                "worstMeasured", TwinJobContext.round(effect.map(PlanEffect::worstChange).orElse(0.0))));
-        effect.ifPresent(it -> variables.putAll(
-                TwinJobContext.effectVariables(CityVocabulary.ROAD_TIME, it.without(), it.with())));
+                "periods",
+                (long) planned.size(),
+                "comparablePeriods",
+                (long) effect.map(PlanEffect::comparable).orElse(0),
+                "bestMeasured",
+                TwinJobContext.round(effect.map(PlanEffect::bestChange).orElse(0.0)),
+                "worstMeasured",
+                TwinJobContext.round(effect.map(PlanEffect::worstChange).orElse(0.0))));
+        effect.ifPresent(it ->
+                variables.putAll(TwinJobContext.effectVariables(CityVocabulary.ROAD_TIME, it.without(), it.with())));
         return variables;
     }
 

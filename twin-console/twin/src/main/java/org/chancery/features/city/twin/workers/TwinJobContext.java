@@ -1,9 +1,8 @@
 package org.chancery.features.city.twin.workers;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import org.chancery.features.city.traffic.DailyPeriod;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Job;
+import org.chancery.features.city.traffic.DailyPeriod;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 
