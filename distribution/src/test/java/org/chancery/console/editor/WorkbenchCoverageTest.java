@@ -34,17 +34,18 @@ class WorkbenchCoverageTest {
     private static final List<Locale> LANGUAGES = List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE);
 
     /** The pages that describe each format. */
-    private static final Map<String, String> PAGES = Map.of(
-            "pack", "pack-schemas",
-            "form", "application-forms",
-            "register", "registers holdings credentials",
-            "book", "accounts payments",
-            "office", "offices",
-            "monitor", "monitors",
-            "access", "access",
-            "offer", "offers",
-            "connector", "connectors",
-            "lab", "training");
+    private static final Map<String, String> PAGES = Map.ofEntries(
+            Map.entry("pack", "pack-schemas"),
+            Map.entry("form", "application-forms"),
+            Map.entry("register", "registers holdings credentials"),
+            Map.entry("book", "accounts payments"),
+            Map.entry("office", "offices"),
+            Map.entry("monitor", "monitors"),
+            Map.entry("access", "access"),
+            Map.entry("offer", "offers"),
+            Map.entry("connector", "connectors"),
+            Map.entry("lab", "training"),
+            Map.entry("domain", "city-domains"));
 
     /** What the form editor sets with controls of its own, or by itself. */
     private static final Set<String> BASIC_FIELD_MEMBERS =

@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.OrganisationService;
@@ -90,6 +92,30 @@ record DefaultEngineTransaction(Connection connection) implements EngineTransact
         return Jdbc.first(connection, sql, row -> row.getBytes(1), definitionId, PackManifest.FILE)
                 .map(file -> ModelFiles.read(Map.of(PackManifest.FILE, file)).format())
                 .orElse(PackManifest.FIRST_FORMAT);
+    }
+
+    @Override
+    public SortedMap<String, ModelFiles> findDeclarations(String suffix) {
+        String sql =
+                "select d.KEY_, b.NAME_, b.BYTES_ from ACT_RE_PROCDEF d join ACT_GE_BYTEARRAY b on b.DEPLOYMENT_ID_ = d.DEPLOYMENT_ID_"
+                        + " where (b.NAME_ like ? or b.NAME_ = ?)"
+                        + " and d.VERSION_ = (select max(v.VERSION_) from ACT_RE_PROCDEF v where v.KEY_ = d.KEY_)";
+        SortedMap<String, ModelFiles> packs = new TreeMap<>();
+        Jdbc.query(
+                        connection,
+                        sql,
+                        row -> Map.entry(row.getString(1), ModelFiles.read(Map.of(row.getString(2), row.getBytes(3)))),
+                        "%" + suffix,
+                        PackManifest.FILE)
+                .forEach(file -> packs.merge(file.getKey(), file.getValue(), (all, one) -> all.with(one.texts())));
+        packs.entrySet()
+                .removeIf(pack -> pack.getValue().filterBySuffix(suffix).isEmpty()
+                        || !pack.getValue()
+                                .manifest()
+                                .map(PackManifest::process)
+                                .equals(Optional.of(pack.getKey())));
+        packs.replaceAll((_, files) -> new ModelFiles(files.filterBySuffix(suffix)));
+        return packs;
     }
 
     @Override

@@ -1,10 +1,14 @@
 package org.chancery.features.city;
 
+import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.module.AccessLogTable;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.ServiceExtension;
@@ -23,9 +27,11 @@ import org.chancery.features.city.engine.cases.CrossShardCityCaseService;
 import org.chancery.features.city.engine.cases.DefaultCityCaseService;
 import org.chancery.features.city.engine.device.DefaultDeviceService;
 import org.chancery.features.city.engine.household.DefaultHouseholdService;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.domain.DomainValidator;
 
 /** Provides the services that the city twin uses: devices, households and the cases that it opens. */
-public final class CityModule implements ServiceExtension, ScenarioExtension, AlertSource {
+public final class CityModule implements ServiceExtension, DeploymentExtension, ScenarioExtension, AlertSource {
 
     private static final List<Sentence> SENTENCES = List.of(new Sentence(
             new SentenceWording("the twin opens a case|the twin opens a case of <service>", "孪生系统立案|孪生系统就 <事项> 立案"),
@@ -53,6 +59,20 @@ public final class CityModule implements ServiceExtension, ScenarioExtension, Al
         c.services().register(CityCaseService.class, cases, CrossShardCityCaseService.class);
         c.services().register(DeviceService.class, new DefaultDeviceService(c.transactions(), c.keys(), c.clock()));
         c.services().register(HouseholdService.class, new DefaultHouseholdService(c));
+    }
+
+    @Override
+    public Set<String> declarationSuffixes() {
+        return Set.of(CityDomain.SUFFIX);
+    }
+
+    @Override
+    public List<Finding> check(Connection connection, Pack pack) {
+        return pack.files().filterBySuffix(CityDomain.SUFFIX).isEmpty()
+                ? List.of()
+                : new DomainValidator(
+                                pack.files(), EngineTransaction.of(connection).findDeclarations(CityDomain.SUFFIX))
+                        .check();
     }
 
     @Override

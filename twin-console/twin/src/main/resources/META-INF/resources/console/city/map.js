@@ -154,11 +154,14 @@ export class CityMap {
       if (!before.base?.outline.length) this.#frame(false);
     }
     if (shapes !== before.shapes) {
-      shapes.features.forEach((feature, index) => (feature.id = index));
+      shapes.features.forEach((feature, index) => {
+        const { neutral, large } = sheet.types[feature.properties.type] ?? sheet.types[''] ?? {};
+        feature.id = index;
+        Object.assign(feature.properties, neutral && { neutral }, large && { large });
+      });
       this.map.removeFeatureState({ source: 'layer' });
       this.map.getSource('layer').setData(shapes);
       before.grades = [];
-      this.paint(); // each layer has its own scale of colours
     }
     grades.forEach((grade, id) => {
       // households are numerous and look alike; their states would be copied to every new tile

@@ -11,7 +11,7 @@ const OSM_COPYRIGHT = 'https://www.openstreetmap.org/copyright';
 class CityStage extends HTMLElement {
   #told = {};
 
-  /** @param news the changed properties: words, tiles, layer, at, flat, wall, hidden, pins, key, geometry, survey */
+  /** @param news the changed properties: words, tiles, layer, types, at, flat, wall, hidden, pins, key, geometry, survey */
   tell(news) {
     Object.assign(this.#told, news);
     if (!this.isConnected) return;
@@ -90,8 +90,9 @@ class CityStage extends HTMLElement {
       while (this.behind && this.life) {
         this.behind = false;
         const what = this.#wanted();
+        const { types } = this.#told;
         const [sheet] = await Promise.all([this.feed.read(this.#told.layer, this.#told.at), this.opened]);
-        if (sheet && this.city) await this.#draw(sheet, what);
+        if (sheet && this.city) await this.#draw({ ...sheet, types }, what);
         this.failing = sheet ? undefined : (this.failing ?? Date.now());
       }
     } catch {
@@ -163,7 +164,8 @@ class CityStage extends HTMLElement {
 
   #point(feature, point) {
     this.canvas.dataset.pointing = Boolean(feature);
-    const grade = feature?.source === 'layer' ? this.#told.grades[this.city.grade(feature)] : '';
+    const { types } = this.#told;
+    const grade = feature?.source === 'layer' ? (types[feature.properties.type] ?? types[''])?.grades[this.city.grade(feature)] : '';
     this.tip.textContent = feature ? [feature.properties.name, grade].filter(Boolean).join(' · ') : '';
     if (point) this.tip.style.translate = `${point.x + 14}px ${point.y + 14}px`;
   }

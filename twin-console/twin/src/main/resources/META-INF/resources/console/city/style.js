@@ -3,7 +3,8 @@ import { colours, scale } from './colours.js';
 
 const TOKENS = ['map-district', 'map-border', 'map-parcel', 'map-park', 'map-water', 'map-railway', 'map-building']
   .concat(['map-road', 'map-main-road', 'map-kerb', 'map-district-name', 'map-park-name', 'map-water-name', 'map-tile-white'])
-  .concat(['grade-0', 'grade-1', 'grade-2', 'grade-3', 'grade-none', 'ink', 'paper', 'blue']);
+  .concat(['grade-0', 'grade-1', 'grade-2', 'grade-3', 'grade-none', 'ink', 'paper', 'blue'])
+  .concat(['neutral-0', 'neutral-1', 'neutral-2', 'neutral-3']);
 
 /** The style names no glyph server, so MapLibre draws the letters itself, in the console's font. */
 const FONT = ['Noto Sans SC Variable'];
@@ -54,7 +55,8 @@ export function layers(element, flat, tiles) {
 /** Uses the page's background, which costs nothing to render. */
 function vectorLayers(c, flat) {
   const none = c['grade-none'];
-  const tone = graded(c['grade-0'], c['grade-1'], c['grade-2'], c['grade-3'], none, none, none);
+  const grades = [0, 1, 2, 3].map((grade) => ['case', ['has', 'neutral'], c[`neutral-${grade}`], c[`grade-${grade}`]]);
+  const tone = graded(...grades, none, none, none);
   const layer = (id, type, source, filter, paint, layout = {}) => ({ id, type, source, filter, paint, layout });
   // Round ends triple the triangles of a short road, and cannot be seen from afar.
   const round = { 'line-cap': ['step', ['zoom'], 'butt', BUILDINGS_ZOOM, 'round'], 'line-join': 'round' };
@@ -130,10 +132,10 @@ function vectorLayers(c, flat) {
     label('district-names', is('District'), 0, { 'text-size': 14 * scale(), 'text-letter-spacing': 0.06 }),
     layer('households', 'circle', 'layer', ['all', shaped('Point'), ['has', 'personal']], { 'circle-color': none, 'circle-radius': sized(1.5) }),
     layer('points', 'circle', 'layer', ['all', shaped('Point'), ['!', ['has', 'personal']]], {
-      'circle-color': graded(c['grade-0'], c['grade-1'], c['grade-2'], c['grade-3'], c.paper, c.paper, none),
-      'circle-radius': sized(['match', ['get', 'type'],
-        'Detector', graded(1.6, 1.6, 1.6, 1.6, 3.6, 2.4, 1.5), // a trusted one adds nothing to its road's colour
-        ['AirStation', 'Signal', 'Sign'], graded(3.8, 6.1, 8.3, 9.6, 5.8, 5.8, 5.8), // operators select these before they report
+      'circle-color': graded(...grades, c.paper, c.paper, none),
+      'circle-radius': sized(['case',
+        is('Detector'), graded(1.6, 1.6, 1.6, 1.6, 3.6, 2.4, 1.5), // a trusted one adds nothing to its road's colour
+        ['any', ['has', 'large'], is('Signal'), is('Sign')], graded(3.8, 6.1, 8.3, 9.6, 5.8, 5.8, 5.8), // operators select these before they report
         graded(2.4, 3.8, 5.2, 6, 3.6, 2.4, 1.5)]),
       'circle-stroke-color': graded(c.paper, c.paper, c.paper, ['case', is('Detector'), c.paper, c.ink], c.ink, none, none),
       'circle-stroke-width': sized(['case', is('Detector'), graded(1, 1, 1, 1, 2, 1.2, 0), graded(0.5, 0.8, 1, 2, 2, 1.2, 0)]),

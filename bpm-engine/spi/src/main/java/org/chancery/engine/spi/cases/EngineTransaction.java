@@ -5,9 +5,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.ledger.SubjectKeyStore;
@@ -78,6 +80,13 @@ public interface EngineTransaction {
 
     /** Returns the {@linkplain ModelFiles#format format} of the pack with which a process version was deployed. */
     int findPackFormat(String definitionId);
+
+    /**
+     * Returns the declarations of one kind in the latest version of every pack, by the pack's main process.
+     *
+     * @param suffix such as {@code .register}
+     */
+    SortedMap<String, ModelFiles> findDeclarations(String suffix);
 
     /** Returns whether a case's root process instance has not ended. */
     boolean isRunning(String rootId);

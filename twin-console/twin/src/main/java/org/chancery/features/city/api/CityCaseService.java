@@ -15,8 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Command;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.model.DecisionResult;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.TwinTopics;
 
 /** Lets the twin open city cases, evaluate active decisions and execute external tasks. */
 public interface CityCaseService {
@@ -34,6 +37,10 @@ public interface CityCaseService {
      */
     @Permission(NODE)
     DecisionResult evaluateDecision(String decision, Map<String, Object> inputs);
+
+    /** Returns the domain files of each deployed pack that has any. */
+    @Permission(NODE)
+    List<ModelFiles> domainFiles();
 
     /**
      * Opens a case without an applicant. The process must have the {@code camunda:property} {@code exOfficio} =

@@ -172,7 +172,9 @@ public final class CityImporter {
 
     private void record(Row row, EntityOutcome outcome) {
         changes.put(row.entity().id(), outcome.change());
-        if (outcome.change() == Change.REJECTED) {
+        if (outcome.error().equals(ImportBatchResult.UNKNOWN_TYPE)) {
+            reject(row, "unknown-type", row.entity().type());
+        } else if (outcome.change() == Change.REJECTED) {
             reject(row, "rejected", outcome.error().replace("SHACL validation failed: ", ""));
         }
         List<String> nextRoads = row.entity().links(CityVocabulary.NEXT_ROADS); // may lie outside an extract

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.EntityAttribute;
-import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 
 /**
  * Maps a CSV row or a GeoJSON feature's properties to an entity. Unknown columns are ignored, because a cadastre's export
@@ -43,9 +43,12 @@ record ColumnMapper(UnaryOperator<String> columns) {
         String given = text("type")
                 .or(() -> Optional.of(defaultType).filter(type -> !type.isEmpty()))
                 .orElseThrow(() -> new CityImportException("missing", "type"));
-        String type = NgsiVocabulary.TYPES.stream()
-                .filter(known -> known.equalsIgnoreCase(given) && !FROM_REGISTERS.contains(known))
+        String type = CityDomains.BUILT_IN.all().types().keySet().stream()
+                .filter(given::equalsIgnoreCase)
                 .findFirst()
+                .or(() -> Optional.of(given)
+                        .filter(name -> name.matches("[A-Z][A-Za-z0-9]*"))) // the node knows whether a pack declares it
+                .filter(name -> !FROM_REGISTERS.contains(name))
                 .orElseThrow(() -> new CityImportException("unknown-type", given));
         String id = toId(type, text("id").orElseThrow(() -> new CityImportException("missing", "id")));
         Map<String, EntityAttribute> attributes = new LinkedHashMap<>();
@@ -79,7 +82,10 @@ record ColumnMapper(UnaryOperator<String> columns) {
                 CityVocabulary.IN_BUILDING, CityVocabulary.BUILDING,
                 CityVocabulary.ON_PARCEL, CityVocabulary.PARCEL,
                 CityVocabulary.OBSERVES,
-                        type.equals(CityVocabulary.METER) ? CityVocabulary.BUILDING : CityVocabulary.ROAD,
+                        CityDomains.BUILT_IN
+                                .type(type)
+                                .flatMap(known -> known.observes().stream().findFirst())
+                                .orElse(CityVocabulary.ROAD),
                 CityVocabulary.NEIGHBOURS, type));
     }
 

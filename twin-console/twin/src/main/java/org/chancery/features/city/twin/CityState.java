@@ -20,4 +20,9 @@ public interface CityState {
 
     /** Returns the newest command for each attribute, in its latest stage. */
     Map<String, DeviceCommand> desired(String id);
+
+    /** Returns today's declarations, even for a past state. */
+    default CityDomains domains() {
+        return CityDomains.BUILT_IN;
+    }
 }

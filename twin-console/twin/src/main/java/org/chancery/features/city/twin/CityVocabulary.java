@@ -2,8 +2,9 @@ package org.chancery.features.city.twin;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
-/** The city's entity types and attribute names. {@code shapes/city.ttl} defines what each type requires. */
+/** The entity types and attribute names that code refers to. {@link CityDomains} declares them and all others. */
 public final class CityVocabulary {
 
     /** The prefix of these names in RDF and JSON-LD. It is an identifier, not a URL to fetch. */
@@ -209,6 +210,25 @@ public final class CityVocabulary {
 
     /** One of normal, blue, yellow, orange, red. */
     public static final String REGIME = "regime";
+
+    /** The reported attributes that are terms of the published JSON-LD context. A new one would rename stored data. */
+    public static final Set<String> READINGS = Set.of(
+            OCCUPANCY,
+            SPEED,
+            QUEUE,
+            FLOW,
+            TRAVEL_TIME,
+            LONGITUDE,
+            LATITUDE,
+            AQI,
+            PM25,
+            ENERGY,
+            POWER,
+            PROGRAMME,
+            MESSAGE,
+            SERVICE,
+            SWITCH,
+            REGIME);
 
     private CityVocabulary() {}
 

@@ -18,6 +18,9 @@ public interface DigitalTwin {
      */
     TwinReadModel readModel(Actor actor);
 
+    /** Returns what the built-in domains and the deployed packs declare. It says nothing about any entity. */
+    CityDomains domains();
+
     /** Returns a SPARQL service over the current state visible through {@link #readModel}. */
     SparqlService sparql(Actor actor);
 

@@ -23,4 +23,7 @@ public record ImportBatchResult(List<EntityOutcome> outcomes, int capacity, List
      * @param unknownLinks the entities that it refers to and that do not exist yet
      */
     public record EntityOutcome(Change change, String error, List<String> unknownLinks) {}
+
+    /** The error for an entity whose type no domain declares. */
+    public static final String UNKNOWN_TYPE = "No domain declares this type.";
 }

@@ -2,6 +2,7 @@ package org.chancery.features.city.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.workbench.ScenarioService;
@@ -25,13 +26,20 @@ class CityScenariosTest {
     @MethodSource("packs")
     void scenariosPassAndCoverEveryPath(ModelFiles pack) {
         try (OfflineWorkbench workbench = PackScenarioRunner.newWorkbench(pack)) {
-            assertThat(workbench.check(pack).warnings()).isEmpty();
+            var checked = workbench.check(pack);
+            assertThat(checked.errors()).isEmpty();
+            assertThat(checked.warnings()).isEmpty();
+            ScenarioService.Report report = workbench.test(pack, Locale.ENGLISH, result -> {});
+
+            assertThat(report.results())
+                    .isNotEmpty()
+                    .allSatisfy(result ->
+                            assertThat(result.failure()).as(result.file()).isEmpty());
+            for (String process : pack.filterBySuffix(".bpmn").keySet()) {
+                assertThat(report.reached().forFile(process).ids())
+                        .containsExactlyElementsOf(
+                                report.reachable().forFile(process).ids());
+            }
         }
-
-        ScenarioService.Report report = PackScenarioRunner.assertPasses(pack);
-
-        String process = pack.manifest().orElseThrow().process() + ".bpmn";
-        assertThat(report.reached().forFile(process).ids())
-                .containsExactlyElementsOf(report.reachable().forFile(process).ids());
     }
 }

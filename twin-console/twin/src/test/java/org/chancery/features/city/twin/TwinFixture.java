@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.features.city.twin.projection.TwinJournalReplica;
 
 /**
@@ -51,6 +52,11 @@ public final class TwinFixture implements AutoCloseable {
     /** Starts a standby node on the same journal. */
     public TwinFixture standby(Path directory) {
         return new TwinFixture(ledger, new TwinConfig(directory, config.clock()), tuning);
+    }
+
+    /** Adds the domains of a pack to the built-in ones. */
+    public void useDomains(ModelFiles pack) {
+        replica.useDomains(CityDomains.of(List.of(pack)));
     }
 
     public TwinJournal journal() {

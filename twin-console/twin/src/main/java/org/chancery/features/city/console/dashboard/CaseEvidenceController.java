@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import jakarta.annotation.security.PermitAll;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
@@ -12,6 +13,7 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.twin.CaseArtifact;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.ResponseEntity;
@@ -45,7 +47,9 @@ public class CaseEvidenceController {
 
     /** @param heading creates a heading of the appropriate level */
     public CaseEvidencePanel panel(Function<String, Component> heading) {
-        return new CaseEvidencePanel(twin(), locale -> new CityFormatter(texts, time, people, models, locale), heading);
+        Supplier<CityDomains> domains = () -> twin().map(DigitalTwin::domains).orElse(CityDomains.BUILT_IN);
+        return new CaseEvidencePanel(
+                twin(), locale -> new CityFormatter(texts, time, people, models, domains, locale), heading);
     }
 
     @GetMapping("/city-feed/cases/{number}/exhibits/{hash}")

@@ -17,7 +17,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseCertificationService;
 import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.CityDomain;
 
 /** A row of buttons for the operator's actions on the selected item. Each replaces the row with its form. */
 class CityActionBar extends Div {
@@ -169,9 +169,12 @@ class CityActionBar extends Div {
      */
     static Optional<Action> openCaseAction(CityContext context, MapFeature feature, String initialReason) {
         CityFormatter formatter = context.formatter();
-        String service = feature.hasType(CityVocabulary.CORRIDOR)
-                ? "ctt"
-                : feature.hasType(CityVocabulary.DISTRICT) ? "cte" : feature.isDevice() ? "iot" : "";
+        String service = context.twin()
+                .domains()
+                .type(feature.type())
+                .map(CityDomain.Type::service)
+                .filter(Predicate.not(String::isEmpty))
+                .orElse(feature.isDevice() ? "iot" : "");
         return Optional.of(service)
                 .filter(Predicate.not(String::isEmpty))
                 .map(known -> new Action(initialReason.isEmpty() ? "open" : "choose", () -> {

@@ -22,6 +22,7 @@ class CityDashboard extends Div {
     private final Div errorArea = Widgets.box("city-trouble");
     private final CityMapComponent map;
     private final MapLegend legend = new MapLegend();
+    private final CityTrendsPanel trends = new CityTrendsPanel();
     private final CityTable table;
     private final CityOverviewPanel overview;
     private final Div body = Widgets.box("city-body");
@@ -45,7 +46,7 @@ class CityDashboard extends Div {
         time = new CityTimeBar(formatter, location);
         announcement.setClassName("heard-only");
         announcement.getElement().setAttribute("role", "status");
-        body.add(metrics, new CitySearchForm(formatter, location), map, legend, table, overview, errorArea);
+        body.add(metrics, new CitySearchForm(formatter, location), map, legend, trends, table, overview, errorArea);
         add(header, body, time, announcement);
         getElement().setAttribute("aria-busy", "true");
     }
@@ -63,6 +64,7 @@ class CityDashboard extends Div {
         }
         table.setVisible(location.isTable());
         legend.setVisible(!location.isTable());
+        trends.setVisible(location.isWall());
         if (!location.selectionKey().equals(selection)) {
             selection = location.selectionKey();
             panel.ifPresent(Component::removeFromParent);
@@ -90,6 +92,9 @@ class CityDashboard extends Div {
             table.show(view);
         } else {
             legend.show(view);
+        }
+        if (location.isWall()) {
+            trends.show(view, context.readModel());
         }
         announceNewAlert(view);
         Optional<String> subject = Optional.empty();

@@ -175,14 +175,8 @@ class CityEntityPanel extends CityDetailPanel {
         List<Component> lines = new ArrayList<>();
         byType.forEach((type, features) -> {
             if (features.size() > MAX_LISTED_PER_TYPE && feature.hasType(CityVocabulary.DISTRICT)) {
-                MapLayer layer = MapLayer.forType(type) == MapLayer.BASE
-                        ? view.location().layer()
-                        : MapLayer.forType(type);
-                CityViewLocation table = view.location()
-                        .withLayer(layer)
-                        .asTable()
-                        .with(Param.TYPE, type)
-                        .with(Param.DISTRICT, feature.id());
+                CityViewLocation table =
+                        view.showing(type).asTable().with(Param.TYPE, type).with(Param.DISTRICT, feature.id());
                 lines.add(Widgets.box(
                         "city-pair",
                         CityViewModel.link(table, view.formatter().type(type)),

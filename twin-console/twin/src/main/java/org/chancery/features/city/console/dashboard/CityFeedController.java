@@ -33,18 +33,19 @@ class CityFeedController {
         this.snapshots = snapshots;
     }
 
-    /** Returns a layer's geometries, except for buildings. Fetched once per revision. */
+    /** Returns the geometries of comma-separated layers, except for buildings. Fetched once per revision. */
     @GetMapping("/city-feed/{layer}/shapes")
     Map<String, Object> shapes(
             @PathVariable String layer,
             @RequestParam(defaultValue = "") String at,
             @RequestParam(defaultValue = "") String language) {
-        CityMapSnapshot.LayerData layerData = snapshot(at).layerData(requireLayer(layer));
+        CityMapSnapshot snapshot = snapshot(at);
+        CityMapSnapshot.LayerData layerData = snapshot.layerData(requireLayers(snapshot, layer));
         List<MapFeature> features = layerData.features();
         Map<String, Object> members = new HashMap<>(Map.of(
                 "edition", layerData.revision(),
                 "outline", layerData.outline().map(GeoJsonBuilder::position).toList()));
-        if (requireLayer(layer) == MapLayer.BASE) {
+        if (layer.equals(MapLayer.BASE)) {
             members.put(
                     "labels",
                     MapLabelBuilder.build(features, CityFormatter.languageTag(Locale.forLanguageTag(language))));
@@ -82,9 +83,10 @@ class CityFeedController {
             @RequestParam(defaultValue = "") String language,
             @RequestParam(defaultValue = "") String since) {
         CityMapSnapshot snapshot = snapshot(at);
-        CityMapSnapshot.LayerData layerData = snapshot.layerData(requireLayer(layer));
-        Stream<MapFeature> buses =
-                requireLayer(layer).includes(CityVocabulary.BUS) ? snapshot.ofType(CityVocabulary.BUS) : Stream.empty();
+        CityMapSnapshot.LayerData layerData = snapshot.layerData(requireLayers(snapshot, layer));
+        Stream<MapFeature> buses = requireLayers(snapshot, layer).contains(snapshot.layerOf(CityVocabulary.BUS))
+                ? snapshot.ofType(CityVocabulary.BUS)
+                : Stream.empty();
         Map<String, Object> response = new HashMap<>(Map.of(
                 "base", snapshot.layerData(MapLayer.BASE).revision(),
                 "edition", layerData.revision(),
@@ -133,7 +135,11 @@ class CityFeedController {
         return snapshots.get(CurrentUser.actor(), MapLayerController.parseTime(at));
     }
 
-    private static MapLayer requireLayer(String key) {
-        return MapLayer.fromKey(key).orElseThrow(() -> new EngineException.NotFound("layer", key));
+    private static List<String> requireLayers(CityMapSnapshot snapshot, String keys) {
+        List<String> layers = keys.equals(MapLayer.BASE) ? List.of(keys) : MapLayer.parse(snapshot.domains(), keys);
+        if (!String.join(",", layers).equals(keys)) {
+            throw new EngineException.NotFound("layer", keys);
+        }
+        return layers;
     }
 }

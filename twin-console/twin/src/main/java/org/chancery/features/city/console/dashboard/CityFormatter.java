@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
@@ -12,11 +14,18 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService.CityCase;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** Formats city data in the user's language. Codes without a translation, such as third-party ones, are shown as is. */
 record CityFormatter(
-        MessageBundles texts, DateTimeFormats time, DisplayNameResolver people, ModelTextCache models, Locale locale) {
+        MessageBundles texts,
+        DateTimeFormats time,
+        DisplayNameResolver people,
+        ModelTextCache models,
+        Supplier<CityDomains> domains,
+        Locale locale) {
 
     /** Returns the language tag under which entity names are stored. */
     static String languageTag(Locale locale) {
@@ -29,7 +38,20 @@ record CityFormatter(
 
     /** @param prefix the message key prefix, including the dot */
     String label(String prefix, Object code) {
-        return texts.find(prefix + code, locale).orElse(String.valueOf(code));
+        return find(prefix + code).orElse(String.valueOf(code));
+    }
+
+    private Optional<String> find(String key) {
+        return texts.find(key, locale).or(() -> domains.get().findText(key, locale));
+    }
+
+    String text(CityDomain.Text text) {
+        return text.in(languageTag(locale));
+    }
+
+    /** Formats a figure or a pin, on which decimals matter only for small values. */
+    String rounded(double value) {
+        return number(Math.abs(value) < 10 ? value : Math.round(value));
     }
 
     String name(MapFeature feature) {
@@ -49,7 +71,7 @@ record CityFormatter(
     }
 
     String unit(String attribute) {
-        return texts.find("city.unit." + attribute, locale).orElse("");
+        return find("city.unit." + attribute).orElse("");
     }
 
     String value(String attribute, Object value) {
@@ -58,7 +80,7 @@ record CityFormatter(
             when attribute.equals(CityVocabulary.LONGITUDE) || attribute.equals(CityVocabulary.LATITUDE) ->
                 String.format(Locale.ROOT, "%.5f°", degrees.doubleValue());
             case Number number -> (number(number.doubleValue()) + "\u00a0" + unit(attribute)).replaceAll("\u00a0$", "");
-            default -> label("city.value.", value);
+            default -> find("city.value." + attribute + "." + value).orElseGet(() -> label("city.value.", value));
         };
     }
 
@@ -72,8 +94,13 @@ record CityFormatter(
         return format.format(value);
     }
 
-    String grade(MapLayer layer, ConditionGrade grade) {
-        return texts.find("city.grade." + layer.key() + "." + grade.key(), locale)
+    String grade(String layer, ConditionGrade grade) {
+        return domains.get()
+                .layer(layer)
+                .flatMap(declared -> grade == ConditionGrade.PLAIN
+                        ? declared.ungraded()
+                        : declared.grades().stream().skip(grade.ordinal()).findFirst())
+                .map(this::text)
                 .orElseGet(() -> label("city.grade.", grade.key()));
     }
 

@@ -76,13 +76,30 @@ class CityHeader extends Div {
     private static Nav layers(CityViewModel view) {
         CityViewLocation location = view.location();
         Nav nav = chips(view.t("city.layers"));
-        Stream.of(MapLayer.values())
-                .filter(layer -> layer != MapLayer.BASE)
-                .forEach(layer -> nav.add(chip(
-                        layer.key(),
-                        location.withLayer(layer),
-                        view.t("city.layer." + layer.key()),
-                        layer == location.layer())));
+        List<String> shown = view.layers();
+        Stream.concat(view.snapshot().offeredLayers().stream(), shown.stream())
+                .distinct()
+                .forEach(layer -> {
+                    String name = view.formatter().text(view.layer(layer).label());
+                    nav.add(chip(layer, location.withLayer(layer), name, shown.contains(layer)));
+                    List<String> toggled = new ArrayList<>(shown);
+                    boolean adds = !toggled.remove(layer) && toggled.add(layer);
+                    if (!location.isWall()) {
+                        Anchor toggle = chip(
+                                "also-" + layer,
+                                location.withLayer(String.join(",", toggled)),
+                                adds ? "+" : "−",
+                                false);
+                        String label = view.t(adds ? "city.layer.add" : "city.layer.remove", name);
+                        toggle.setClassName("city-layer-toggle");
+                        toggle.getElement().setAttribute("aria-label", label).setAttribute("title", label);
+                        // hidden instead of left out, so that the focused link keeps its place
+                        toggle.getElement()
+                                .setAttribute(
+                                        "data-unavailable", toggled.isEmpty() || toggled.size() > MapLayer.MAX_SHOWN);
+                        nav.add(toggle);
+                    }
+                });
         return nav;
     }
 
@@ -90,7 +107,15 @@ class CityHeader extends Div {
         CityViewLocation location = view.location();
         Nav nav = chips(view.t("city.views"));
         if (location.isWall()) {
-            nav.add(chip("leave", location.without(Param.VIEW), view.t("city.view.leave"), false));
+            view.domains()
+                    .all()
+                    .walls()
+                    .forEach((key, wall) -> nav.add(chip(
+                            "wall-" + key,
+                            location.with(Param.WALL, key),
+                            view.formatter().text(wall.label()),
+                            location.get(Param.WALL).equals(key))));
+            nav.add(chip("leave", location.without(Param.VIEW, Param.WALL), view.t("city.view.leave"), false));
             return nav;
         }
         boolean flat = location.get(Param.MAP).equals("2d");
@@ -117,6 +142,7 @@ class CityHeader extends Div {
     private static Anchor chip(String id, CityViewLocation to, String text, boolean current) {
         Anchor chip = CityViewModel.link(to, text);
         chip.setId("city-to-" + id);
+        chip.getElement().setAttribute(DiffingContainer.KEY, id);
         if (current) {
             chip.getElement().setAttribute("aria-current", "true");
         }

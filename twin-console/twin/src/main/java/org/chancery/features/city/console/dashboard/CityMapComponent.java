@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.tiles.MapTileProperties;
-import org.chancery.features.city.twin.CityVocabulary;
 
 /** The map. The server sends its settings and a few pins; the browser fetches shapes and grades itself. */
 class CityMapComponent extends ClientRenderedComponent {
@@ -47,7 +46,7 @@ class CityMapComponent extends ClientRenderedComponent {
         getElement()
                 .addEventListener(
                         "city-leave",
-                        event -> location.get().without(Param.VIEW).navigate());
+                        event -> location.get().without(Param.VIEW, Param.WALL).navigate());
         // A wall display has no user input. This request extends its login, up to chancery.login.max-lifetime.
         getElement().addEventListener("city-stay", event -> {});
     }
@@ -59,17 +58,22 @@ class CityMapComponent extends ClientRenderedComponent {
         Stream.of("map", "loading", "unable", "table", "lost", "larger", "smaller", "whole", "osm")
                 .forEach(key -> labels.put(key, view.t("city.stage." + key)));
         Map<String, Object> all = new HashMap<>(Map.of(
-                "words", labels,
-                "grades",
-                        Stream.of(ConditionGrade.values())
-                                .map(grade -> view.formatter().grade(location.layer(), grade))
-                                .toList(),
-                "layer", location.layer().key(),
-                "at", view.situation().asOf().map(Instant::toString).orElse(""),
-                "flat", location.get(Param.MAP).equals("2d"),
-                "wall", location.isWall(),
-                "hidden", location.isTable(),
-                "survey", snapshot.time().toString()));
+                "words",
+                labels,
+                "types",
+                describeTypes(view),
+                "layer",
+                String.join(",", view.layers()),
+                "at",
+                view.situation().asOf().map(Instant::toString).orElse(""),
+                "flat",
+                location.get(Param.MAP).equals("2d"),
+                "wall",
+                location.isWall(),
+                "hidden",
+                location.isTable(),
+                "survey",
+                snapshot.time().toString()));
         if (tiles.isEnabled()) {
             all.put("tiles", Map.of("credit", tiles.credit(), "maxZoom", tiles.maxZoom()));
         }
@@ -85,21 +89,42 @@ class CityMapComponent extends ClientRenderedComponent {
         sendState(all);
     }
 
+    /** Returns how to draw and name the grades of each type on the shown layers. The empty type stands for any other. */
+    private static Map<String, Object> describeTypes(CityViewModel view) {
+        Map<String, Object> types = new HashMap<>();
+        Stream.concat(Stream.of(""), view.domains().all().types().keySet().stream())
+                .forEach(type -> {
+                    String layer = view.snapshot().layerOf(type);
+                    if (view.layers().contains(layer)) {
+                        types.put(
+                                type,
+                                Map.of(
+                                        "neutral",
+                                        view.layer(layer).neutralColours(),
+                                        "large",
+                                        view.layer(layer).showValues(),
+                                        "grades",
+                                        Stream.of(ConditionGrade.values())
+                                                .map(grade -> view.formatter().grade(layer, grade))
+                                                .toList()));
+                    }
+                });
+        return types;
+    }
+
     private static List<Pin> pins(CityViewModel view) {
         PinCollector pins = new PinCollector(view.situation(), new ArrayList<>());
-        MapLayer layer = view.location().layer();
-        if (layer == MapLayer.AIR) {
-            view.snapshot()
-                    .ofType(CityVocabulary.AIR_STATION)
-                    .limit(MAX_PINS)
-                    .forEach(feature -> feature.trustedValue()
-                            .ifPresent(aqi ->
-                                    pins.add("amount", feature.id(), feature.id(), "", "" + Math.round(aqi), "")));
-        }
+        view.layers().stream()
+                .filter(layer -> view.layer(layer).showValues())
+                .flatMap(view.snapshot()::counted)
+                .filter(feature -> feature.trustedValue().isPresent())
+                .limit(MAX_PINS)
+                .forEach(feature -> pins.add("amount", feature.id(), feature.id(), "", pinText(view, feature), ""));
+        boolean numbered = view.layers().contains(MapLayer.CASES);
         view.situation().cases().stream()
                 .limit(MAX_PINS)
-                .forEach(open -> pins.add(
-                        "case", open.number(), open.subject(), "", layer == MapLayer.CASES ? open.number() : "", ""));
+                .forEach(
+                        open -> pins.add("case", open.number(), open.subject(), "", numbered ? open.number() : "", ""));
         List<Alert> alerts = view.situation().alerts();
         for (int rank = 0; rank < Math.min(MAX_PINS, alerts.size()); rank++) {
             Alert alert = alerts.get(rank);
@@ -113,6 +138,16 @@ class CityMapComponent extends ClientRenderedComponent {
                     CityViewModel.tone(alert));
         }
         return pins.all();
+    }
+
+    /** Among several layers, a number alone would not say what it measures. */
+    private static String pinText(CityViewModel view, MapFeature feature) {
+        String amount = view.formatter().rounded(feature.trustedValue().orElseThrow());
+        String attribute = feature.amount().orElseThrow().attribute();
+        String unit = view.formatter().unit(attribute);
+        return view.layers().size() == 1
+                ? amount
+                : unit.isEmpty() ? view.formatter().attribute(attribute) + " " + amount : amount + " " + unit;
     }
 
     private record PinCollector(CitySituation situation, List<Pin> all) {

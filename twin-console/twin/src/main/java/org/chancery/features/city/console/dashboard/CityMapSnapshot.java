@@ -8,14 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.SensorReading;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
@@ -47,30 +49,23 @@ final class CityMapSnapshot {
         }
     }
 
-    /**
-     * @param speed mean speed of the trusted detectors, in km/h
-     * @param air the district with the worst air quality
-     * @param power total of the meters that are not withheld, in kW
-     * @param devices number of devices, excluding withheld ones
-     */
-    record Totals(
-            OptionalDouble speed,
-            long jammed,
-            Optional<MapFeature> air,
-            OptionalDouble power,
-            long devices,
-            long silent,
-            long suspect,
-            Optional<Instant> newest) {}
+    /** @param devices number of devices, excluding withheld ones */
+    record Totals(long devices, long silent, long suspect, Optional<Instant> newest) {}
 
+    /** @param highest the feature with the highest value */
+    record FigureValue(double value, MapFeature highest) {}
+
+    private final CityDomains domains;
     private final CityState state;
     private final Instant time;
     private final Map<String, MapFeature> features;
     private final Map<String, List<MapFeature>> byType;
     private final Totals totals;
-    private final Map<MapLayer, LayerData> layers = new ConcurrentHashMap<>();
+    private final Map<String, LayerData> layers = new ConcurrentHashMap<>();
+    private final Map<CityDomain.Figure, Optional<FigureValue>> figures = new ConcurrentHashMap<>();
 
     CityMapSnapshot(CityState state, Instant time) {
+        this.domains = state.domains();
         this.state = state;
         this.time = time;
         this.features = MapFeatureGrader.gradeAll(state, time);
@@ -103,8 +98,65 @@ final class CityMapSnapshot {
         return byType.getOrDefault(type, List.of()).stream();
     }
 
-    Stream<MapFeature> inLayer(MapLayer layer) {
-        return byType.keySet().stream().filter(layer::includes).flatMap(this::ofType);
+    CityDomains domains() {
+        return domains;
+    }
+
+    String layerOf(String type) {
+        return MapLayer.forType(domains, type);
+    }
+
+    Stream<MapFeature> inLayer(String layer) {
+        return byType.keySet().stream()
+                .filter(type -> MapLayer.includes(domains, layer, type))
+                .flatMap(this::ofType);
+    }
+
+    /** Returns what a layer's legend counts, without those that share another's grade, as detectors do their road's. */
+    Stream<MapFeature> counted(String layer) {
+        return inLayer(layer).filter(this::isCounted);
+    }
+
+    boolean isCounted(MapFeature feature) {
+        return domains.type(feature.type())
+                .filter(CityDomain.Type::hideInLegend)
+                .isEmpty();
+    }
+
+    /** Returns the layers that the user can choose. */
+    List<String> offeredLayers() {
+        return domains.all().layers().entrySet().stream()
+                .filter(layer -> !layer.getValue().hideIfEmpty()
+                        || inLayer(layer.getKey()).findAny().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns a figure over the features whose readings are trusted and recent; empty if there are none. */
+    Optional<FigureValue> figure(CityDomain.Figure figure) {
+        return figures.computeIfAbsent(figure, _ -> {
+            List<FigureValue> values = figure.types().stream()
+                    .flatMap(this::ofType)
+                    .flatMap(feature ->
+                            trustedValue(feature, figure.attribute())
+                                    .map(value -> new FigureValue(value, feature))
+                                    .stream())
+                    .toList();
+            return values.stream()
+                    .max(Comparator.comparing(FigureValue::value))
+                    .map(highest -> new FigureValue(
+                            figure.statistic()
+                                    .of(values.stream().map(FigureValue::value).toList()),
+                            highest.highest()));
+        });
+    }
+
+    private Optional<Double> trustedValue(MapFeature feature, String attribute) {
+        return feature.trustedValue()
+                .flatMap(shown -> feature.amount().orElseThrow().attribute().equals(attribute)
+                        ? Optional.of(shown)
+                        : Optional.ofNullable(state.reported(feature.id()).get(attribute))
+                                .flatMap(SensorReading::number));
     }
 
     /** Returns the buildings in view that have the largest footprints. */
@@ -144,16 +196,28 @@ final class CityMapSnapshot {
                 .reduce((worst, road) -> road.grade().compareTo(worst.grade()) > 0 ? road : worst);
     }
 
-    LayerData layerData(MapLayer layer) {
+    LayerData layerData(String layer) {
         return layers.computeIfAbsent(layer, this::buildLayer);
     }
 
-    private LayerData buildLayer(MapLayer layer) {
+    /** Returns several layers as one, which is not cached because there are many combinations. */
+    LayerData layerData(List<String> keys) {
+        List<LayerData> parts = keys.stream().map(this::layerData).toList();
+        return parts.size() == 1
+                ? parts.getFirst()
+                : new LayerData(
+                        parts.stream().flatMap(part -> part.features().stream()).toList(),
+                        parts.stream().map(LayerData::revision).collect(Collectors.joining("-")),
+                        parts.stream().map(LayerData::grades).collect(Collectors.joining()),
+                        parts.stream().map(LayerData::tag).collect(Collectors.joining("-")));
+    }
+
+    private LayerData buildLayer(String layer) {
         List<MapFeature> visible = inLayer(layer)
                 .filter(feature ->
                         !feature.hasType(CityVocabulary.BUS) && feature.place().isPresent())
                 // The base map draws roads without a detector, which are most roads of a real city.
-                .filter(feature -> layer == MapLayer.BASE
+                .filter(feature -> layer.equals(MapLayer.BASE)
                         || !feature.hasType(CityVocabulary.ROAD)
                         || feature.grade() != ConditionGrade.PLAIN)
                 .toList();
@@ -174,24 +238,6 @@ final class CityMapSnapshot {
                 .filter(feature -> feature.isDevice() && !feature.entity().isPersonal())
                 .toList();
         return new Totals(
-                ofType(CityVocabulary.DETECTOR)
-                        .filter(feature -> feature.trustedValue().isPresent())
-                        .flatMap(feature ->
-                                Stream.ofNullable(state.reported(feature.id()).get(CityVocabulary.SPEED)))
-                        .flatMap(reading -> reading.number().stream())
-                        .mapToDouble(Double::doubleValue)
-                        .average(),
-                ofType(CityVocabulary.ROAD)
-                        .filter(feature -> feature.grade() == ConditionGrade.HIGHEST)
-                        .count(),
-                ofType(CityVocabulary.DISTRICT)
-                        .filter(feature -> feature.trustedValue().isPresent())
-                        .max(Comparator.comparing(
-                                feature -> feature.trustedValue().orElseThrow())),
-                ofType(CityVocabulary.METER)
-                        .flatMap(feature -> feature.trustedValue().stream())
-                        .mapToDouble(Double::doubleValue)
-                        .reduce(Double::sum),
                 devices.size(),
                 devices.stream()
                         .filter(feature -> feature.grade() == ConditionGrade.SILENT)

@@ -2,126 +2,156 @@ package org.chancery.features.city.console.dashboard;
 
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Span;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.Widgets;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
-import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.CityDomain;
 
-/** Shows six key city metrics, each linked to its details. */
+/** Shows the headline figures, each linked to its details: those of the domains, and alerts, cases and devices. */
 class CityMetricsBar extends DiffingContainer {
 
     private static final String NONE = "–";
+
+    /** More do not fit above the map. A wall chooses its own. */
+    private static final int MAX_DECLARED = 7;
+
+    /** @param note the line below the amount */
+    private record Tile(
+            String name, CityViewLocation target, String amount, String unit, String note, boolean warning) {}
 
     CityMetricsBar() {
         super("city-figures");
     }
 
     void show(CityViewModel view) {
-        CityMapSnapshot.Totals totals = view.snapshot().totals();
-        CityViewLocation location = view.location();
+        List<String> keys = view.wall().map(CityDomain.Wall::figures).orElseGet(() -> usualFigures(view));
+        show(keys.stream()
+                .map(key -> render(
+                        key,
+                        switch (key) {
+                            case "alerts" -> alerts(view);
+                            case "cases" -> cases(view);
+                            case "devices" -> devices(view);
+                            default ->
+                                declared(view, view.domains().all().figures().get(key));
+                        }))
+                .toList());
+    }
+
+    /** If there are too many, those of the shown layers are kept. */
+    private static List<String> usualFigures(CityViewModel view) {
+        Map<String, CityDomain.Figure> all = view.domains().all().figures();
+        List<String> layers = view.snapshot().offeredLayers();
+        List<String> kept = all.keySet().stream()
+                .filter(key -> layers.contains(all.get(key).layer()))
+                .sorted(Comparator.comparing(
+                        key -> !view.layers().contains(all.get(key).layer())))
+                .limit(MAX_DECLARED)
+                .toList();
+        return Stream.of(
+                        Stream.of("alerts", "cases"),
+                        all.keySet().stream().filter(kept::contains),
+                        Stream.of("devices"))
+                .flatMap(keys -> keys)
+                .toList();
+    }
+
+    private static Tile alerts(CityViewModel view) {
         List<Alert> alerts = view.situation().alerts();
         long unacknowledged = alerts.stream()
                 .filter(alert -> alert.state() == AlertService.State.RAISED)
                 .count();
-        Optional<MapFeature> air = totals.air();
+        return new Tile(
+                view.t("city.figure.alerts"),
+                view.location().withoutSelection(),
+                "" + alerts.size(),
+                "",
+                view.t("city.figure.alerts.more", unacknowledged),
+                unacknowledged > 0);
+    }
+
+    private static Tile cases(CityViewModel view) {
+        CitySituation situation = view.situation();
         DateTimeFormats time = view.formatter().time();
-        long today = view.situation().cases().stream()
-                .filter(open -> time.toLocalDate(open.started())
-                        .equals(time.toLocalDate(view.situation().time())))
+        long today = situation.cases().stream()
+                .filter(open -> time.toLocalDate(open.started()).equals(time.toLocalDate(situation.time())))
                 .count();
-        long overdue = view.situation().cases().stream()
-                .filter(open -> open.isOverdue(view.situation().time()))
+        long overdue = situation.cases().stream()
+                .filter(open -> open.isOverdue(situation.time()))
                 .count();
+        return new Tile(
+                view.t("city.figure.cases"),
+                view.location().withoutSelection().withLayer(MapLayer.CASES),
+                "" + situation.cases().size(),
+                "",
+                overdue > 0 ? view.t("city.figure.cases.overdue", overdue) : view.t("city.figure.cases.more", today),
+                overdue > 0);
+    }
+
+    private static Tile devices(CityViewModel view) {
+        CityMapSnapshot.Totals totals = view.snapshot().totals();
         // round down, so that it is never 100 while a device is silent
         String reporting = totals.devices() == 0
                 ? NONE
                 : view.formatter().number(1000 * (totals.devices() - totals.silent()) / totals.devices() / 10.0);
-        boolean mega = totals.power().orElse(0) >= 1000;
-        String power = mega
-                ? view.formatter().number(totals.power().orElseThrow() / 1000)
-                : formatRounded(view, totals.power());
-        show(
-                tile(
-                        view,
-                        "alerts",
-                        location.withoutSelection(),
-                        "" + alerts.size(),
-                        "",
-                        view.t("city.figure.alerts.more", unacknowledged),
-                        unacknowledged > 0),
-                tile(
-                        view,
-                        "cases",
-                        location.withoutSelection().withLayer(MapLayer.CASES),
-                        "" + view.situation().cases().size(),
-                        "",
-                        overdue > 0
-                                ? view.t("city.figure.cases.overdue", overdue)
-                                : view.t("city.figure.cases.more", today),
-                        overdue > 0),
-                tile(
-                        view,
-                        "speed",
-                        location.withLayer(MapLayer.TRAFFIC),
-                        formatRounded(view, totals.speed()),
-                        view.formatter().unit(CityVocabulary.SPEED),
-                        view.t("city.figure.speed.more", totals.jammed()),
-                        totals.jammed() > 0),
-                tile(
-                        view,
-                        "air",
-                        location.withLayer(MapLayer.AIR),
-                        air.flatMap(MapFeature::trustedValue)
-                                .map(aqi -> "" + Math.round(aqi))
-                                .orElse(NONE),
-                        "AQI",
-                        air.map(view.formatter()::name).orElse(""),
-                        air.filter(feature -> feature.grade() == ConditionGrade.HIGHEST)
-                                .isPresent()),
-                tile(
-                        view,
-                        "power",
-                        location.withLayer(MapLayer.ENERGY),
-                        power,
-                        mega ? "MW" : view.formatter().unit(CityVocabulary.POWER),
-                        view.t("city.figure.power.more"),
-                        false),
-                tile(
-                        view,
-                        "devices",
-                        location.withLayer(MapLayer.FACILITIES),
-                        reporting,
-                        "%",
-                        view.t("city.figure.devices.more", totals.suspect()),
-                        false));
+        return new Tile(
+                view.t("city.figure.devices"),
+                view.location().withLayer(MapLayer.FACILITIES),
+                reporting,
+                "%",
+                view.t("city.figure.devices.more", totals.suspect()),
+                false);
     }
 
-    private static String formatRounded(CityViewModel view, OptionalDouble amount) {
-        return amount.isEmpty() ? NONE : view.formatter().number(Math.round(amount.getAsDouble()));
+    private static Tile declared(CityViewModel view, CityDomain.Figure figure) {
+        CityFormatter formatter = view.formatter();
+        Optional<CityMapSnapshot.FigureValue> found = view.snapshot().figure(figure);
+        Optional<MapFeature> highest = found.map(CityMapSnapshot.FigureValue::highest)
+                .filter(_ -> figure.statistic() == CityDomain.Statistic.MAX);
+        Optional<CityDomain.Text> thousands = figure.thousands()
+                .filter(_ -> found.filter(it -> it.value() >= 1000).isPresent());
+        String amount = found.map(it ->
+                        thousands.isPresent() ? formatter.number(it.value() / 1000) : formatter.rounded(it.value()))
+                .orElse(NONE);
+        String unit = thousands.map(formatter::text).orElse(formatter.unit(figure.attribute()));
+        String note = figure.note()
+                .map(formatter::text)
+                .or(() -> highest.map(formatter::name))
+                .orElse("");
+        long worst = note.contains("{0}")
+                ? view.snapshot()
+                        .counted(figure.layer())
+                        .filter(feature -> feature.grade() == ConditionGrade.HIGHEST)
+                        .count()
+                : 0;
+        return new Tile(
+                formatter.text(figure.label()),
+                view.location().withLayer(figure.layer()),
+                amount,
+                unit.isEmpty() ? formatter.attribute(figure.attribute()) : unit,
+                note.replace("{0}", formatter.number(worst)),
+                worst > 0
+                        || highest.filter(feature -> feature.grade() == ConditionGrade.HIGHEST)
+                                .isPresent());
     }
 
-    private static Anchor tile(
-            CityViewModel view,
-            String key,
-            CityViewLocation to,
-            String amount,
-            String unit,
-            String detail,
-            boolean warning) {
-        Span below = Widgets.span("city-figure-more", detail);
-        if (warning) {
+    private static Anchor render(String key, Tile tile) {
+        Span below = Widgets.span("city-figure-more", tile.note());
+        if (tile.warning()) {
             below.getElement().setAttribute("data-icon", "warning");
         }
-        Anchor tile = new Anchor(
-                to.href(),
-                Widgets.span("city-figure-name", view.t("city.figure." + key)),
-                new Span(Widgets.span("city-figure-amount", amount), Widgets.span("hint", " " + unit)),
+        Anchor link = new Anchor(
+                tile.target().href(),
+                Widgets.span("city-figure-name", tile.name()),
+                new Span(Widgets.span("city-figure-amount", tile.amount()), Widgets.span("hint", " " + tile.unit())),
                 below);
-        tile.setId("city-figure-" + key);
-        return tile;
+        link.setId("city-figure-" + key);
+        return link;
     }
 }

@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** The sidebar next to the map: the most urgent alerts, open cases and a comparison of districts. */
@@ -30,27 +32,30 @@ class CityOverviewPanel extends Section {
 
     private final DiffingContainer above = new DiffingContainer("city-part");
     private final CityChart chart = new CityChart();
+    private final DiffingContainer casesHeading = new DiffingContainer("city-part");
+    private final CityChart casesChart = new CityChart();
     private final DiffingContainer below = new DiffingContainer("city-part");
 
     CityOverviewPanel(CityFormatter formatter) {
         addClassNames("city-rail", "city-overview");
         getElement().setAttribute("aria-label", formatter.t("city.overview")).setAttribute("tabindex", "0");
         above.getElement().setAttribute("data-key", "list");
-        add(above, chart, below);
+        add(above, chart, casesHeading, casesChart, below);
     }
 
     void show(CityViewModel view) {
         CitySituation situation = view.situation();
-        MapLayer layer = view.location().layer();
+        String layer = view.layers().getFirst();
         List<MapFeature> districts = view.snapshot()
                 .ofType(CityVocabulary.DISTRICT)
                 .limit(MAX_DISTRICTS)
                 .toList();
         Map<String, Double> values = districtValues(view, layer);
         List<MapFeature> measured = districts.stream()
-                .filter(feature -> values.containsKey(feature.id()))
+                .filter(feature -> values.containsKey(feature.id())
+                        && view.layer(layer).districts().isPresent())
                 .toList();
-        String title = view.t("city.districts." + layer.key());
+        String title = view.layer(layer).districts().map(view.formatter()::text).orElse("");
         above.show(
                 previewSection(
                         view,
@@ -76,6 +81,7 @@ class CityOverviewPanel extends Section {
                 "",
                 measured.stream().map(view.formatter()::name).toList(),
                 List.of(CityChart.Series.bars(title, measured.stream().map(feature -> values.get(feature.id())))));
+        showCasesByDistrict(view, view.location().isWall() && !layer.equals(MapLayer.CASES));
         Div places = Widgets.box("city-places");
         Stream.concat(
                         districts.stream(),
@@ -88,6 +94,31 @@ class CityOverviewPanel extends Section {
                     places.add(link);
                 });
         below.show(places, effects(view));
+    }
+
+    /** Counts only the city's own cases, which the viewer can also list. A citizen's case is never among them. */
+    private void showCasesByDistrict(CityViewModel view, boolean visible) {
+        Map<String, Double> counts = districtValues(view, MapLayer.CASES);
+        List<MapFeature> districts = view.snapshot()
+                .ofType(CityVocabulary.DISTRICT)
+                .filter(_ -> visible)
+                .sorted(Comparator.comparing(district -> -counts.getOrDefault(district.id(), 0.0)))
+                .limit(MAX_DISTRICTS)
+                .toList();
+        String title =
+                view.formatter().text(view.layer(MapLayer.CASES).districts().orElseThrow());
+        String spoken = districts.stream()
+                .map(district -> view.formatter().name(district) + " "
+                        + view.formatter().number(counts.getOrDefault(district.id(), 0.0)))
+                .collect(Collectors.joining(", "));
+        casesHeading.setId("city-cases-by-district");
+        casesHeading.show(districts.isEmpty() ? List.of() : List.of(new H2(title), Widgets.span("heard-only", spoken)));
+        casesChart.showBars(
+                view.formatter(),
+                "",
+                districts.stream().map(view.formatter()::name).toList(),
+                List.of(CityChart.Series.bars(
+                        title, districts.stream().map(district -> counts.getOrDefault(district.id(), 0.0)))));
     }
 
     private static Div previewSection(CityViewModel view, String key, String type, int total, List<Anchor> lines) {
@@ -127,33 +158,30 @@ class CityOverviewPanel extends Section {
     }
 
     /** Returns the layer's metric for each district. */
-    private static Map<String, Double> districtValues(CityViewModel view, MapLayer layer) {
+    private static Map<String, Double> districtValues(CityViewModel view, String key) {
         CityMapSnapshot snapshot = view.snapshot();
-        return switch (layer) {
-            case TRAFFIC, AIR ->
-                snapshot.ofType(layer == MapLayer.AIR ? CityVocabulary.DISTRICT : CityVocabulary.ROAD)
-                        .filter(feature -> feature.trustedValue().isPresent())
-                        .collect(Collectors.groupingBy(
-                                MapFeature::district,
-                                Collectors.averagingDouble(
-                                        feature -> feature.trustedValue().orElseThrow())));
-            case ENERGY ->
-                snapshot.inLayer(layer)
-                        .collect(Collectors.toMap(
-                                MapFeature::district,
-                                feature -> feature.trustedValue().orElse(0.0),
-                                Double::sum));
-            case FACILITIES ->
-                countByDistrict(
-                        snapshot.inLayer(layer).filter(MapFeature::isDevice),
-                        feature -> feature.grade() != ConditionGrade.LOW);
-            case PARCELS ->
-                countByDistrict(snapshot.inLayer(layer), feature -> feature.hasType(CityVocabulary.COMPANY));
-            case CASES, BASE ->
-                countByDistrict(
-                        view.situation().cases().stream().flatMap(open -> snapshot.feature(open.subject()).stream()),
-                        _ -> true);
-        };
+        CityDomain.Layer layer = view.layer(key);
+        if (key.equals(MapLayer.CASES)) {
+            return countByDistrict(
+                    view.situation().cases().stream().flatMap(open -> snapshot.feature(open.subject()).stream()),
+                    _ -> true);
+        }
+        if (!layer.districtsCount().isEmpty()) {
+            return countByDistrict(snapshot.inLayer(key), feature -> feature.hasType(layer.districtsCount()));
+        }
+        if (layer.attribute().isEmpty()) {
+            return countByDistrict(
+                    snapshot.inLayer(key).filter(MapFeature::isDevice),
+                    feature -> feature.grade() != ConditionGrade.LOW);
+        }
+        return snapshot.counted(key)
+                .filter(feature -> feature.trustedValue().isPresent()
+                        && feature.amount().orElseThrow().attribute().equals(layer.attribute()))
+                .collect(Collectors.groupingBy(
+                        MapFeature::district,
+                        Collectors.mapping(
+                                feature -> feature.trustedValue().orElseThrow(),
+                                Collectors.collectingAndThen(Collectors.toList(), layer::combine))));
     }
 
     private static Map<String, Double> countByDistrict(Stream<MapFeature> features, Predicate<MapFeature> filter) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.api.value.TypedText;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** Finds entities of all layers by a part of their name, address or id. Ignores case, accents, spaces and separators. */
@@ -49,7 +50,7 @@ final class CitySearch {
                         feature -> feature.entity().name(language).length()))
                 .forEach(feature -> {
                     if (!feature.hasType(CityVocabulary.ROAD)) {
-                        (isEquipment(feature) ? result.devices() : result.places()).add(feature);
+                        (isEquipment(feature, snapshot.domains()) ? result.devices() : result.places()).add(feature);
                     } else if (streetNames.add(feature.entity().name(language))) {
                         result.streets().add(feature);
                     }
@@ -58,9 +59,10 @@ final class CitySearch {
     }
 
     /** Imported equipment, such as a signal, has no reporting period until it is connected. */
-    private static boolean isEquipment(MapFeature feature) {
-        MapLayer layer = MapLayer.forType(feature.type());
-        return layer != MapLayer.BASE && layer != MapLayer.PARCELS && !feature.hasType(CityVocabulary.DISTRICT);
+    private static boolean isEquipment(MapFeature feature, CityDomains domains) {
+        return domains.type(feature.type())
+                .map(type -> type.source().isPresent() || type.layer().equals(MapLayer.FACILITIES))
+                .orElse(true);
     }
 
     /** The start of an id is the same for all entities of a type, so it counts only if the user typed it. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.LabelledField;
@@ -131,11 +132,12 @@ class CityTable extends Section {
                             new Span(new Text(formatter.currentSteps(open) + " "), view.dueLabel(open)),
                             new Span(view.formatTime(open.started()))));
         });
-        Stream<Row> graded = snapshot.inLayer(query.layer())
+        Stream<Row> graded = view.layers().stream()
+                .flatMap(snapshot::inLayer)
                 .sorted(Comparator.comparing(feature -> feature.hasType(CityVocabulary.BUS)))
                 .map(feature -> row(view, feature, feature.grade().key()));
         Stream<Row> base = snapshot.inLayer(MapLayer.BASE)
-                .filter(feature -> !query.layer().includes(feature.type()))
+                .filter(feature -> !view.layers().contains(snapshot.layerOf(feature.type())))
                 .map(feature -> row(view, feature, ""));
         return Stream.of(alerts, cases, graded, base).flatMap(rows -> rows);
     }
@@ -192,14 +194,19 @@ class CityTable extends Section {
                 .ofType(CityVocabulary.DISTRICT)
                 .map(MapFeature::id)
                 .toList();
-        if (!filterOptions.equals(List.of(query.layer(), kinds, districts))) {
-            filterOptions = List.of(query.layer(), kinds, districts);
+        if (!filterOptions.equals(List.of(view.layers(), kinds, districts))) {
+            filterOptions = List.of(view.layers(), kinds, districts);
             applied = CityViewLocation.DEFAULT;
             String any = view.t("city.table.any");
             Map<String, String> grades = new LinkedHashMap<>();
             Stream.of(ConditionGrade.values())
-                    .filter(grade -> query.layer() != MapLayer.CASES)
-                    .forEach(grade -> grades.put(grade.key(), formatter.grade(query.layer(), grade)));
+                    .filter(grade -> !view.layers().equals(List.of(MapLayer.CASES)))
+                    .forEach(grade -> grades.put(
+                            grade.key(),
+                            view.layers().stream()
+                                    .map(layer -> formatter.grade(layer, grade))
+                                    .distinct()
+                                    .collect(Collectors.joining(" / "))));
             filters.removeAll();
             addFilter(Param.Q, LabelledField.textInput("city-q", view.t("city.table.search"), ""));
             addFilter(

@@ -56,7 +56,6 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
         super("city.title");
         this.snapshots = snapshots;
         this.live = live;
-        CityFormatter formatter = new CityFormatter(texts, time, people, models, getLocale());
         dashboard = snapshots
                 .twin()
                 .map(twin -> new CityDashboard(
@@ -64,7 +63,7 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
                                 CurrentUser.actor(),
                                 engine,
                                 twin,
-                                formatter,
+                                new CityFormatter(texts, time, people, models, twin::domains, getLocale()),
                                 errors,
                                 accounts,
                                 live,

@@ -25,7 +25,10 @@ record CityViewLocation(Map<Param, String> params) {
 
     /** The query parameters; their names are lower case in the URL. */
     enum Param {
+        /** One or more keys, separated by commas. */
         LAYER,
+        /** The declared layout of the video wall. */
+        WALL,
         /** {@code table} or {@code wall}. */
         VIEW,
         /** {@code 2d}. */
@@ -97,16 +100,10 @@ record CityViewLocation(Map<Param, String> params) {
         return location;
     }
 
-    MapLayer layer() {
-        return MapLayer.fromKey(get(Param.LAYER))
-                .filter(layer -> layer != MapLayer.BASE)
-                .orElse(MapLayer.TRAFFIC);
-    }
-
-    /** Switches layer and clears the type and grade filters, which are specific to a layer. */
-    CityViewLocation withLayer(MapLayer layer) {
-        return with(Param.LAYER, layer == MapLayer.TRAFFIC ? "" : layer.key())
-                .without(Param.TYPE, Param.GRADE, Param.PAGE);
+    /** Switches to comma-separated layers, and clears the wall's layout and the filters that are specific to a layer. */
+    CityViewLocation withLayer(String layers) {
+        return with(Param.LAYER, layers.equals(MapLayer.TRAFFIC) ? "" : layers)
+                .without(Param.WALL, Param.TYPE, Param.GRADE, Param.PAGE);
     }
 
     /** Returns the selected time, or empty in live mode. */

@@ -7,12 +7,16 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.shell.Widgets;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** The data from which the city view is rendered, with factories for shared elements. */
@@ -20,6 +24,33 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
 
     CityMapSnapshot snapshot() {
         return situation.snapshot();
+    }
+
+    CityDomains domains() {
+        return snapshot().domains();
+    }
+
+    /** Returns the declared layout that the video wall shows, if any. */
+    Optional<CityDomain.Wall> wall() {
+        return Optional.ofNullable(domains().all().walls().get(location.get(Param.WALL)))
+                .filter(_ -> location.isWall());
+    }
+
+    /** Returns the layers that are shown; at least one. */
+    List<String> layers() {
+        List<String> chosen = MapLayer.parse(
+                domains(), wall().map(wall -> String.join(",", wall.layers())).orElse(location.get(Param.LAYER)));
+        return chosen.isEmpty() ? List.of(MapLayer.TRAFFIC) : chosen;
+    }
+
+    CityDomain.Layer layer(String key) {
+        return domains().layer(key).orElseThrow();
+    }
+
+    /** Returns this location with the layer of a type, unless that is already shown. */
+    CityViewLocation showing(String type) {
+        String layer = snapshot().layerOf(type);
+        return layer.equals(MapLayer.BASE) || layers().contains(layer) ? location : location.withLayer(layer);
     }
 
     String t(String key, Object... parameters) {
@@ -50,9 +81,10 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
 
     /** Returns a link that also opens the entity's layer, followed by its type and district. */
     Div placeEntry(MapFeature feature) {
-        MapLayer layer = MapLayer.forType(feature.type());
-        CityViewLocation target = layer == MapLayer.BASE ? location : location.withLayer(layer);
-        return placeEntry(target.withSelection(Param.ENTITY, feature.id()), feature, formatter.type(feature.type()));
+        return placeEntry(
+                showing(feature.type()).withSelection(Param.ENTITY, feature.id()),
+                feature,
+                formatter.type(feature.type()));
     }
 
     Div placeEntry(CityViewLocation target, MapFeature feature, String kind) {
@@ -72,17 +104,26 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
     }
 
     /** Returns the grade's map marker and label. */
-    Span gradeBadge(MapLayer layer, ConditionGrade grade) {
+    Span gradeBadge(String layer, ConditionGrade grade) {
         Span badge = Widgets.span("city-grade", formatter.grade(layer, grade));
-        badge.getElement().setAttribute("data-layer", layer.key()).setAttribute("data-grade", grade.digit());
+        badge.getElement().setAttribute("data-layer", layer).setAttribute("data-grade", grade.digit());
+        badge.getElement()
+                .setAttribute(
+                        "data-neutral",
+                        domains()
+                                .layer(layer)
+                                .filter(CityDomain.Layer::neutralColours)
+                                .isPresent());
         return badge;
     }
 
     /** Returns an empty element if the grade would only repeat the type. */
     Span gradeBadge(MapFeature feature) {
-        MapLayer layer = MapLayer.forType(feature.type());
-        boolean informative = layer != MapLayer.PARCELS
-                && (feature.grade() != ConditionGrade.PLAIN || feature.entity().isPersonal());
+        String layer = snapshot().layerOf(feature.type());
+        boolean informative =
+                domains().type(feature.type()).flatMap(CityDomain.Type::grade).isEmpty()
+                        && (feature.grade() != ConditionGrade.PLAIN
+                                || feature.entity().isPersonal());
         return informative ? gradeBadge(layer, feature.grade()) : new Span();
     }
 

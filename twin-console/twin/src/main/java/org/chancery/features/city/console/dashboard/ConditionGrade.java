@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import java.util.List;
 import java.util.Locale;
 
 /** An entity's condition, in the few levels that a map can distinguish. Each layer has its own labels. */
@@ -16,8 +17,8 @@ enum ConditionGrade {
     PLAIN;
 
     /** These thresholds are only for display; the decision tables determine when to act. */
-    static ConditionGrade of(double value, double middle, double high, double highest) {
-        return value > highest ? HIGHEST : value > high ? HIGH : value > middle ? MIDDLE : LOW;
+    static ConditionGrade of(double value, List<Double> limits) {
+        return values()[(int) limits.stream().filter(limit -> value > limit).count()];
     }
 
     /** Returns the code used by style.js and city-map.css. */

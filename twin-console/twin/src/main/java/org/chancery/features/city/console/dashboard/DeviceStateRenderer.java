@@ -65,8 +65,9 @@ final class DeviceStateRenderer {
                         .map(MapFeature.Metric::attribute)
                         .or(() -> reported.keySet().stream().findFirst())
                         .orElse(CityVocabulary.OCCUPANCY);
-        this.lastHour = feature.isDevice() && !feature.entity().isPersonal() ? lastHour(feature) : List.of();
-        this.series = feature.isDevice()
+        boolean reports = feature.isDevice() || !reported.isEmpty();
+        this.lastHour = reports && !feature.entity().isPersonal() ? lastHour(feature) : List.of();
+        this.series = reports
                 ? List.of(CityChart.Series.of(formatter.attribute(attribute), lastHour))
                 : observingDevices()
                         .map(device -> CityChart.Series.of(formatter.name(device), lastHour(device)))
@@ -83,19 +84,20 @@ final class DeviceStateRenderer {
                 view.snapshot()
                         .ofType(CityVocabulary.AIR_STATION)
                         .filter(one -> one.district().equals(feature.id()));
-            case CityVocabulary.ROAD -> detectors(CityVocabulary.OBSERVES);
+
             case CityVocabulary.CORRIDOR ->
-                detectors(CityVocabulary.ON_CORRIDOR)
+                view.snapshot()
+                        .ofType(CityVocabulary.DETECTOR)
+                        .filter(one ->
+                                one.entity().links(CityVocabulary.ON_CORRIDOR).contains(feature.id()))
                         .filter(one -> one.entity().value(CityVocabulary.ENTRY).isPresent());
-            default -> Stream.empty();
+            default ->
+                view.snapshot()
+                        .inLayer(view.snapshot().layerOf(feature.type()))
+                        .filter(one ->
+                                one.entity().links(CityVocabulary.OBSERVES).contains(feature.id()));
         };
         return all.limit(MAX_OBSERVERS);
-    }
-
-    private Stream<MapFeature> detectors(String link) {
-        return view.snapshot()
-                .ofType(CityVocabulary.DETECTOR)
-                .filter(one -> one.entity().links(link).contains(feature.id()));
     }
 
     Component stateTable() {

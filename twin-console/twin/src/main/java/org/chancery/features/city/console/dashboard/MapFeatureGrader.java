@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
@@ -29,22 +30,14 @@ final class MapFeatureGrader {
     private static final GeometryFactory GEOMETRY_FACTORY = new GeometryFactory();
     private static final List<String> PARENT_RELATIONS = List.of(
             CityVocabulary.HOLDER, CityVocabulary.IN_BUILDING, CityVocabulary.ON_PARCEL, CityVocabulary.OBSERVES);
-    private static final Set<Object> DEFAULT_SETTINGS = Set.of("normal", "blank", "auto");
-    private static final Map<String, String> PRIMARY_ATTRIBUTES = Map.of(
-            CityVocabulary.DETECTOR, CityVocabulary.OCCUPANCY,
-            CityVocabulary.BUS, CityVocabulary.SPEED,
-            CityVocabulary.AIR_STATION, CityVocabulary.AQI,
-            CityVocabulary.METER, CityVocabulary.POWER,
-            CityVocabulary.LAMP, CityVocabulary.POWER,
-            CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME,
-            CityVocabulary.SIGN, CityVocabulary.MESSAGE,
-            CityVocabulary.BUS_LINE, CityVocabulary.SERVICE,
-            CityVocabulary.POST, CityVocabulary.REGIME);
+    private static final int DEFAULT_STALE_MINUTES = 180;
 
+    private final CityDomains domains;
     private final CityState state;
     private final Instant time;
 
     private MapFeatureGrader(CityState state, Instant time) {
+        this.domains = state.domains();
         this.state = state;
         this.time = time;
     }
@@ -56,51 +49,73 @@ final class MapFeatureGrader {
         Map<String, List<MapFeature>> observers = new HashMap<>();
         for (CityEntity entity : state.entities()) {
             MapFeature feature = grader.toFeature(entity);
-            features.put(entity.id(), feature);
-            if (feature.hasType(CityVocabulary.DETECTOR) || feature.hasType(CityVocabulary.AIR_STATION)) {
-                entity.links(
-                                feature.hasType(CityVocabulary.DETECTOR)
-                                        ? CityVocabulary.OBSERVES
-                                        : CityVocabulary.IN_DISTRICT)
-                        .forEach(id -> observers
-                                .computeIfAbsent(id, none -> new ArrayList<>())
-                                .add(feature));
+            if (feature.grade() == ConditionGrade.SILENT
+                    && grader.domains.isFrom(entity.type(), CityDomain.Source.REPORTS)) {
+                continue; // nobody has reported anything lately
             }
+            features.put(entity.id(), feature);
+            grader.gradedPlaces(entity)
+                    .forEach(id -> observers
+                            .computeIfAbsent(id, none -> new ArrayList<>())
+                            .add(feature));
         }
-        observers.forEach(
-                (id, devices) -> features.computeIfPresent(id, (same, feature) -> gradeFromDevices(feature, devices)));
+        observers.forEach((id, devices) ->
+                features.computeIfPresent(id, (same, feature) -> grader.gradeFromDevices(feature, devices)));
         return features;
     }
 
-    /** Grades a road or district by the mean of its trusted devices, so that a suspect device has no effect. */
-    private static MapFeature gradeFromDevices(MapFeature feature, List<MapFeature> devices) {
+    /** Returns the places of its own layer that a sensor observes, or lies in. */
+    private Stream<String> gradedPlaces(CityEntity sensor) {
+        if (measuringLayer(sensor.type()).isEmpty()) {
+            return Stream.empty();
+        }
+        String layer = MapLayer.forType(domains, sensor.type());
+        return Stream.of(CityVocabulary.OBSERVES, CityVocabulary.IN_DISTRICT)
+                .flatMap(link -> sensor.links(link).stream())
+                .filter(id -> state.entity(id)
+                        .flatMap(place -> domains.type(place.type()))
+                        .filter(type -> type.source().isEmpty() && type.layer().equals(layer))
+                        .isPresent());
+    }
+
+    /** Returns a type's layer, if the type shows the attribute by which that layer grades. */
+    private Optional<CityDomain.Layer> measuringLayer(String type) {
+        return domains.type(type)
+                .filter(declared -> !declared.shown().isEmpty())
+                .flatMap(declared -> domains.layer(declared.layer())
+                        .filter(layer -> layer.attribute().equals(declared.shown())));
+    }
+
+    /** Grades a place by its trusted devices, so that a suspect device has no effect. */
+    private MapFeature gradeFromDevices(MapFeature feature, List<MapFeature> devices) {
         List<MapFeature> trusted =
                 devices.stream().filter(one -> one.trustedValue().isPresent()).toList();
         if (trusted.isEmpty()) {
             boolean suspect = devices.stream().anyMatch(one -> one.grade() == ConditionGrade.DOUBTED);
             return feature.withGrade(suspect ? ConditionGrade.DOUBTED : ConditionGrade.SILENT, Optional.empty());
         }
-        double mean = trusted.stream()
-                .collect(Collectors.averagingDouble(one -> one.trustedValue().orElseThrow()));
-        MapFeature.Metric first = trusted.getFirst().amount().orElseThrow();
+        CityDomain.Layer layer = measuringLayer(trusted.getFirst().type()).orElseThrow();
+        double value = layer.combine(
+                trusted.stream().map(one -> one.trustedValue().orElseThrow()).toList());
+        Instant at = trusted.getFirst().amount().orElseThrow().at();
         return feature.withGrade(
-                gradeValue(first.attribute(), mean),
-                Optional.of(new MapFeature.Metric(first.attribute(), mean, first.at())));
+                ConditionGrade.of(value, layer.limits()),
+                Optional.of(new MapFeature.Metric(layer.attribute(), value, at)));
     }
 
-    /** The air quality thresholds follow HJ 633. */
-    private static ConditionGrade gradeValue(String attribute, double value) {
-        return switch (attribute) {
-            case CityVocabulary.OCCUPANCY -> ConditionGrade.of(value, 10, 20, 35);
-            case CityVocabulary.AQI -> ConditionGrade.of(value, 100, 150, 200);
-            default -> ConditionGrade.of(value, 2, 10, 50);
-        };
+    /** Returns how long a reading counts as recent; empty for an entity that is not expected to report. */
+    private Optional<Duration> freshness(CityEntity entity) {
+        if (entity.value(CityVocabulary.PERIOD).orElse("") instanceof Number period) {
+            return Optional.of(Duration.ofMillis((long) (period.doubleValue() * SILENT_PERIODS * 1000)));
+        }
+        return domains.type(entity.type())
+                .filter(type -> type.source().isPresent() && !type.isFrom(CityDomain.Source.DEVICE))
+                .map(type -> Duration.ofMinutes(type.staleAfterMinutes().orElse(DEFAULT_STALE_MINUTES)));
     }
 
     private MapFeature toFeature(CityEntity entity) {
         Map<String, SensorReading> reported = state.reported(entity.id());
-        Optional<SensorReading> main =
-                Optional.ofNullable(reported.get(PRIMARY_ATTRIBUTES.getOrDefault(entity.type(), "")));
+        Optional<SensorReading> main = domains.type(entity.type()).map(type -> reported.get(type.shown()));
         return new MapFeature(
                 entity,
                 reportedPosition(reported).or(() -> location(entity)),
@@ -110,32 +125,33 @@ final class MapFeatureGrader {
     }
 
     private ConditionGrade grade(CityEntity entity, Map<String, SensorReading> reported, Optional<SensorReading> main) {
-        if (!(entity.value(CityVocabulary.PERIOD).orElse("") instanceof Number period) || entity.isPersonal()) {
-            return switch (entity.type()) {
-                case CityVocabulary.PARCEL -> ConditionGrade.LOW;
-                case CityVocabulary.COMPANY -> ConditionGrade.MIDDLE;
-                case CityVocabulary.SCHOOL -> ConditionGrade.HIGH;
-                case CityVocabulary.LICENCE -> ConditionGrade.HIGHEST;
-                default -> ConditionGrade.PLAIN;
-            };
+        Optional<Duration> freshness = freshness(entity);
+        Optional<CityDomain.Type> type = domains.type(entity.type());
+        if (freshness.isEmpty() || entity.isPersonal()) {
+            return type.flatMap(CityDomain.Type::grade)
+                    .map(grade -> ConditionGrade.values()[grade - 1])
+                    .orElse(ConditionGrade.PLAIN);
         }
         Collection<DeviceCommand> commands = state.desired(entity.id()).values();
         if (commands.stream().anyMatch(command -> isUnmet(command, reported))) {
             return ConditionGrade.HIGHEST;
         }
-        double oldest = time.toEpochMilli() - period.doubleValue() * SILENT_PERIODS * 1000;
+        Instant oldest = time.minus(freshness.get());
         Collection<SensorReading> relevant = main.isPresent() ? List.of(main.get()) : reported.values();
-        if (relevant.stream().noneMatch(reading -> reading.at().toEpochMilli() >= oldest)) {
+        if (relevant.stream().allMatch(reading -> reading.at().isBefore(oldest))) {
             return ConditionGrade.SILENT;
         }
         if (reported.values().stream().anyMatch(reading -> reading.quality() != ReadingQuality.TRUSTED)) {
             return ConditionGrade.DOUBTED;
         }
-        if (MapLayer.forType(entity.type()) == MapLayer.FACILITIES) {
+        if (domains.layer(MapLayer.forType(domains, entity.type()))
+                .filter(layer -> layer.attribute().isEmpty())
+                .isPresent()) {
             return gradeFacility(reported, commands);
         }
-        return main.filter(reading -> !entity.type().equals(CityVocabulary.BUS))
-                .flatMap(reading -> reading.number().map(value -> gradeValue(reading.attribute(), value)))
+        return measuringLayer(entity.type())
+                .flatMap(layer ->
+                        main.flatMap(SensorReading::number).map(value -> ConditionGrade.of(value, layer.limits())))
                 .orElse(ConditionGrade.PLAIN);
     }
 
@@ -145,8 +161,7 @@ final class MapFeatureGrader {
                 && (now == null || !command.value().equals(now.value()));
     }
 
-    private static ConditionGrade gradeFacility(
-            Map<String, SensorReading> reported, Collection<DeviceCommand> commands) {
+    private ConditionGrade gradeFacility(Map<String, SensorReading> reported, Collection<DeviceCommand> commands) {
         boolean switchedOn = reported.containsKey(CityVocabulary.SWITCH)
                 && reported.get(CityVocabulary.SWITCH).value().equals("on");
         if (switchedOn
@@ -157,7 +172,9 @@ final class MapFeatureGrader {
         }
         boolean overridden = commands.stream()
                 .anyMatch(command -> !command.stage().isFinal()
-                        || !DEFAULT_SETTINGS.contains(command.value())
+                        || domains.attribute(command.attribute())
+                                        .filter(attribute -> attribute.usual().equals(command.value()))
+                                        .isEmpty()
                                 && command.stage() == DeviceCommand.Stage.CONFIRMED);
         return overridden ? ConditionGrade.MIDDLE : ConditionGrade.LOW;
     }

@@ -1,61 +1,52 @@
 package org.chancery.features.city.console.dashboard;
 
-import java.util.Locale;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityVocabulary;
 
-/** A layer of the city map. */
-enum MapLayer {
-    TRAFFIC,
-    AIR,
-    ENERGY,
-    FACILITIES,
-    /** Parcels, with their schools, companies and licences. */
-    PARCELS,
+/** Assigns entity types to the layers of the map. A layer's key is its name in a domain, and in URLs. */
+final class MapLayer {
+
+    /** The layer that is shown first. */
+    static final String TRAFFIC = "traffic";
+
+    /** Also has the entities of undeclared types. */
+    static final String FACILITIES = "facilities";
+
     /** Only alerts and open cases, which appear on all layers. */
-    CASES,
+    static final String CASES = "cases";
+
     /** The base map beneath all other layers. */
-    BASE;
+    static final String BASE = "base";
 
-    private static final Set<String> BASE_TYPES = Set.of(
-            CityVocabulary.DISTRICT,
-            CityVocabulary.CORRIDOR,
-            CityVocabulary.ROAD,
-            CityVocabulary.PARCEL,
-            CityVocabulary.BUILDING,
-            CityVocabulary.WATER,
-            CityVocabulary.PARK,
-            CityVocabulary.RAILWAY);
+    /** The most layers that are shown together. */
+    static final int MAX_SHOWN = 4;
 
-    /** Returns the name used in URLs and message keys. */
-    String key() {
-        return name().toLowerCase(Locale.ROOT);
+    /** The base map also draws these, although a layer grades them. */
+    private static final Set<String> ALSO_IN_BASE =
+            Set.of(CityVocabulary.DISTRICT, CityVocabulary.ROAD, CityVocabulary.PARCEL);
+
+    private MapLayer() {}
+
+    /** Returns the layer that grades this entity type. */
+    static String forType(CityDomains domains, String type) {
+        return domains.type(type)
+                .map(declared -> declared.layer().isEmpty() ? BASE : declared.layer())
+                .orElse(FACILITIES);
     }
 
-    static Optional<MapLayer> fromKey(String key) {
-        return Stream.of(values()).filter(layer -> layer.key().equals(key)).findFirst();
+    static boolean includes(CityDomains domains, String layer, String type) {
+        return forType(domains, type).equals(layer) || layer.equals(BASE) && ALSO_IN_BASE.contains(type);
     }
 
-    /** Returns the layer that grades this entity type. Custom types count as facilities. */
-    static MapLayer forType(String type) {
-        return switch (type) {
-            case CityVocabulary.ROAD, CityVocabulary.DETECTOR, CityVocabulary.BUS -> TRAFFIC;
-            case CityVocabulary.DISTRICT, CityVocabulary.AIR_STATION -> AIR;
-            case CityVocabulary.METER -> ENERGY;
-            case CityVocabulary.PARCEL, CityVocabulary.SCHOOL, CityVocabulary.COMPANY, CityVocabulary.LICENCE ->
-                PARCELS;
-            case CityVocabulary.CORRIDOR,
-                    CityVocabulary.BUILDING,
-                    CityVocabulary.WATER,
-                    CityVocabulary.PARK,
-                    CityVocabulary.RAILWAY -> BASE;
-            default -> FACILITIES;
-        };
-    }
-
-    boolean includes(String type) {
-        return this == BASE ? BASE_TYPES.contains(type) : forType(type) == this;
+    /** Returns the declared layers among comma-separated keys, at most {@link #MAX_SHOWN}. */
+    static List<String> parse(CityDomains domains, String keys) {
+        return Stream.of(keys.split(","))
+                .filter(key -> domains.layer(key).isPresent())
+                .distinct()
+                .limit(MAX_SHOWN)
+                .toList();
     }
 }

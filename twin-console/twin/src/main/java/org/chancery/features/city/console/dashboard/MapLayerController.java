@@ -41,12 +41,13 @@ class MapLayerController {
     }
 
     /**
-     * @param name the name of a {@link MapLayer}, or {@code alerts}
+     * @param name the name of a declared layer, {@code base} or {@code alerts}
      * @param at an RFC 3339 timestamp; defaults to now
      * @param locale the language of entity names
      */
     @Operation(
-            summary = "A layer of the city as GeoJSON: traffic, air, energy, facilities, parcels, cases, alerts, base")
+            summary =
+                    "A layer of the city as GeoJSON: traffic, air, energy, facilities, parcels, cases, alerts, base, or any other declared layer")
     @GetMapping(
             value = "/api/city/layers/{name}",
             produces = {GeoJsonBuilder.MEDIA_TYPE, MediaType.APPLICATION_JSON_VALUE})
@@ -58,13 +59,14 @@ class MapLayerController {
         if (name.equals(ALERTS)) {
             features = engine.service(AlertService.class).listActive(actor, time).stream()
                     .map(alert -> toFeature(alert, snapshot));
-        } else if (name.equals(MapLayer.CASES.key())) {
+        } else if (name.equals(MapLayer.CASES)) {
             features = engine.service(CityCaseService.class).cases(actor, time).stream()
                     .map(open -> toFeature(open, snapshot));
+        } else if (name.equals(MapLayer.BASE) || snapshot.domains().layer(name).isPresent()) {
+            features = snapshot.inLayer(name)
+                    .map(spot -> toFeature(spot, name, snapshot.state(), CityFormatter.languageTag(locale)));
         } else {
-            MapLayer layer = MapLayer.fromKey(name).orElseThrow(() -> new EngineException.NotFound("layer", name));
-            features = snapshot.inLayer(layer)
-                    .map(spot -> toFeature(spot, layer, snapshot.state(), CityFormatter.languageTag(locale)));
+            throw new EngineException.NotFound("layer", name);
         }
         return GeoJsonBuilder.collection(features, Map.of("at", snapshot.time()));
     }
@@ -79,12 +81,12 @@ class MapLayerController {
     }
 
     private static Map<String, Object> toFeature(
-            MapFeature mapFeature, MapLayer layer, CityState state, String language) {
+            MapFeature mapFeature, String layer, CityState state, String language) {
         Map<String, Object> properties = CityFeedController.staticProperties(mapFeature, language);
         if (!mapFeature.district().isEmpty()) {
             properties.put("district", mapFeature.district());
         }
-        if (layer != MapLayer.BASE) {
+        if (!layer.equals(MapLayer.BASE)) {
             properties.put("grade", mapFeature.grade().key());
             mapFeature.amount().ifPresent(amount -> properties.put(amount.attribute(), amount.value()));
             properties.put(

@@ -2,6 +2,7 @@ package org.chancery.features.city.console.dashboard;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Span;
 import java.util.ArrayList;
@@ -10,9 +11,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.CityVocabulary;
 
-/** Explains and counts a layer's markers. Each entry links to the matching table rows. */
+/** Explains and counts the markers of the shown layers. Each entry links to the matching table rows. */
 class MapLegend extends DiffingContainer {
 
     MapLegend() {
@@ -20,32 +22,41 @@ class MapLegend extends DiffingContainer {
     }
 
     void show(CityViewModel view) {
-        MapLayer layer = view.location().layer();
-        // count one type only: detectors share their road's grade, districts their stations'
-        String countedType = layer == MapLayer.TRAFFIC
-                ? CityVocabulary.ROAD
-                : layer == MapLayer.AIR ? CityVocabulary.AIR_STATION : "";
-        Map<ConditionGrade, Long> counts = view.snapshot().layerData(layer).features().stream()
-                .filter(feature -> countedType.isEmpty() || feature.hasType(countedType))
-                .collect(Collectors.groupingBy(MapFeature::grade, Collectors.counting()));
-        CityViewLocation table = view.location().asTable();
+        show(view.layers().stream().map(layer -> legend(view, layer)).toList());
+    }
+
+    private static Div legend(CityViewModel view, String key) {
+        CityDomain.Layer layer = view.layer(key);
+        List<MapFeature> counted = view.snapshot().layerData(key).features().stream()
+                .filter(view.snapshot()::isCounted)
+                .toList();
+        Map<ConditionGrade, Long> counts =
+                counted.stream().collect(Collectors.groupingBy(MapFeature::grade, Collectors.counting()));
+        List<String> types = counted.stream().map(MapFeature::type).distinct().toList();
+        CityViewLocation table =
+                view.location().withLayer(key).asTable().with(Param.TYPE, types.size() == 1 ? types.getFirst() : "");
         List<Component> lines = new ArrayList<>();
         for (ConditionGrade grade : ConditionGrade.values()) {
-            if (layer != MapLayer.CASES && grade.compareTo(ConditionGrade.HIGHEST) <= 0 || counts.containsKey(grade)) {
-                CityViewLocation rows = table.with(Param.TYPE, countedType).with(Param.GRADE, grade.key());
-                lines.add(entry(rows, view.gradeBadge(layer, grade), counts.getOrDefault(grade, 0L), view));
+            if (grade.ordinal() < layer.grades().size() || counts.containsKey(grade)) {
+                lines.add(entry(
+                        table.with(Param.GRADE, grade.key()),
+                        view.gradeBadge(key, grade),
+                        counts.getOrDefault(grade, 0L),
+                        view));
             }
         }
-        if (layer == MapLayer.TRAFFIC) {
+        if (key.equals(view.snapshot().layerOf(CityVocabulary.BUS))) {
             lines.add(typeEntry(
                     view,
                     CityVocabulary.BUS,
                     view.snapshot().ofType(CityVocabulary.BUS).count()));
-        } else if (layer == MapLayer.CASES) {
+        } else if (key.equals(MapLayer.CASES)) {
             lines.add(typeEntry(view, CityTable.ALERT, view.situation().alerts().size()));
             lines.add(typeEntry(view, CityTable.CASE, view.situation().cases().size()));
         }
-        show(new H2(view.t("city.legend." + layer.key())), CityViewModel.list(lines.stream()));
+        return new Div(
+                new H2(view.formatter().text(layer.legend().orElse(layer.label()))),
+                CityViewModel.list(lines.stream()));
     }
 
     private static Anchor typeEntry(CityViewModel view, String type, long count) {

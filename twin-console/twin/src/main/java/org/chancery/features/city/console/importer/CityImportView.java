@@ -17,6 +17,7 @@ import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -38,6 +39,8 @@ import org.chancery.features.city.importer.CityFile;
 import org.chancery.features.city.importer.CityImportException;
 import org.chancery.features.city.importer.CityImporter;
 import org.chancery.features.city.importer.ImportReport;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.ImportBatchResult.Change;
@@ -54,16 +57,10 @@ public class CityImportView extends AbstractConsoleView {
     private static final int MAX_MEGABYTES = 8;
     private static final int MAX_BYTES = MAX_MEGABYTES * 1_000_000;
     private static final int MAX_LISTED_PROBLEMS = 100;
-    private static final List<String> TYPES = List.of(
-            CityVocabulary.BUILDING,
-            CityVocabulary.PARCEL,
-            CityVocabulary.ROAD,
-            CityVocabulary.DISTRICT,
-            CityVocabulary.WATER,
-            CityVocabulary.PARK,
-            CityVocabulary.RAILWAY,
-            CityVocabulary.SCHOOL,
-            CityVocabulary.LAMP);
+
+    /** These come from registers, or are defined on their own. */
+    private static final Set<String> NOT_IMPORTED =
+            Set.of(CityVocabulary.COMPANY, CityVocabulary.LICENCE, CityVocabulary.CORRIDOR, CityVocabulary.GATEWAY);
 
     /** A node reads one file at a time, which bounds the memory for imports. */
     private static final Semaphore READER = new Semaphore(1);
@@ -88,9 +85,13 @@ public class CityImportView extends AbstractConsoleView {
             add(MessageBanner.note(t("devices.no-city"), t("devices.no-city.text")));
             return;
         }
+        CityDomains domains = twins.getObject().domains();
+        List<String> types = domains.all().types().keySet().stream()
+                .filter(name -> !NOT_IMPORTED.contains(name) && !domains.isFrom(name, CityDomain.Source.REPORTS))
+                .toList();
         LabelledField crs = LabelledField.textInput("import-crs", t("city.import.crs"), t("city.import.crs.hint"));
         LabelledField type = LabelledField.select(
-                "import-type", t("city.import.type"), t("city.import.type.own"), TYPES, name -> t("city.type." + name));
+                "import-type", t("city.import.type"), t("city.import.type.own"), types, this::typeName);
         FileUploadField upload = new FileUploadField();
         upload.addControls(
                 "import-file",
@@ -107,6 +108,13 @@ public class CityImportView extends AbstractConsoleView {
         result.setId("import-result");
         result.getElement().setAttribute("tabindex", "-1");
         add(Widgets.lead(t("city.import.lead")), form, progress, result);
+    }
+
+    private String typeName(String type) {
+        return twins.getObject()
+                .domains()
+                .findText("city.type." + type, ui.getLocale())
+                .orElse(type);
     }
 
     private void check(FileUploadHandler.Upload upload, String crs, String type) {
@@ -199,7 +207,7 @@ public class CityImportView extends AbstractConsoleView {
         for (String type : report.counts().keySet()) {
             Function<Change, Span> count = change -> new Span(t("devices.number", report.count(type, change)));
             counts.addRow(
-                    new Span(t("city.type." + type)),
+                    new Span(typeName(type)),
                     count.apply(Change.CREATED),
                     count.apply(Change.UPDATED),
                     count.apply(Change.UNCHANGED));

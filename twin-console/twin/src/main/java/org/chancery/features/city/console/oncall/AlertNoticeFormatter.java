@@ -26,7 +26,9 @@ record AlertNoticeFormatter(MessageBundles texts, DigitalTwin twin, String conso
                 "on-call.summary",
                 locale,
                 alert.priority(),
-                texts.find("alert.rule." + alert.rule(), locale).orElse(alert.rule()),
+                texts.find("alert.rule." + alert.rule(), locale)
+                        .or(() -> twin.domains().findText("alert.rule." + alert.rule(), locale))
+                        .orElse(alert.rule()),
                 twin.publicName(alert.subject(), locale.toLanguageTag())
                         .orElseGet(() -> texts.getTranslation("on-call.unnamed", locale)),
                 texts.getTranslation("act." + notice.cause().transition(), locale));

@@ -11,12 +11,15 @@ import java.util.Set;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.DecisionResult;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.privacy.PublicReasonFormat;
 import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.ledger.Leaf;
+import org.springframework.beans.factory.annotation.Value;
 
 /** Implements {@link CityCaseService} for one engine. */
 public final class DefaultCityCaseService implements CityCaseService {
@@ -49,6 +52,12 @@ public final class DefaultCityCaseService implements CityCaseService {
     public DecisionResult evaluateDecision(String decision, Map<String, Object> inputs) {
         return context.models()
                 .evaluateDecision(decision, inputs, context.config().officeClock());
+    }
+
+    @Override
+    public List<ModelFiles> domainFiles() {
+        return transactions.run(connection -> List.copyOf(
+                EngineTransaction.of(connection).findDeclarations(".domain").values()));
     }
 
     @Override

@@ -1,40 +1,43 @@
 package org.chancery.features.city.twin.alerting;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import org.chancery.features.city.twin.CityVocabulary;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 
-/** The services for which alerts open cases. Each has a decision table with its rules. */
-enum AlertCaseType {
-    CTT(CityVocabulary.DETECTOR),
-    CTE(CityVocabulary.AIR_STATION),
-    IOT(
-            CityVocabulary.POST,
-            CityVocabulary.DETECTOR,
-            CityVocabulary.AIR_STATION,
-            CityVocabulary.METER,
-            CityVocabulary.LAMP,
-            CityVocabulary.SIGNAL,
-            CityVocabulary.SIGN,
-            CityVocabulary.BUS,
-            CityVocabulary.BUS_LINE);
+/**
+ * A service for which alerts open cases. Its decision table has the thresholds of its rules.
+ *
+ * @param deviceTypes the types for which the table is evaluated
+ */
+record AlertCaseType(String key, List<String> deviceTypes, List<AlertRule> rules) {
 
-    private final List<String> deviceTypes;
-
-    AlertCaseType(String... deviceTypes) {
-        this.deviceTypes = List.of(deviceTypes);
-    }
-
-    String key() {
-        return name().toLowerCase(Locale.ROOT);
+    /** Returns the services of the declared rules, and then the one that inspects every type of device. */
+    static List<AlertCaseType> of(CityDomains domains) {
+        Map<String, List<AlertRule>> byService = domains.all().alerts().entrySet().stream()
+                .map(alert -> AlertRule.of(alert.getKey(), alert.getValue()))
+                .collect(Collectors.groupingBy(AlertRule::service, LinkedHashMap::new, Collectors.toList()));
+        List<AlertCaseType> all = new ArrayList<>();
+        byService.forEach((service, rules) -> all.add(new AlertCaseType(
+                service,
+                rules.stream().flatMap(rule -> rule.types().stream()).distinct().toList(),
+                rules)));
+        List<String> devices = domains.all().types().keySet().stream()
+                .filter(type -> domains.isFrom(type, CityDomain.Source.DEVICE))
+                .toList();
+        all.add(new AlertCaseType(AlertRule.INSPECTION, devices, AlertRule.DEVICE_RULES));
+        return all;
     }
 
     String decision() {
-        return key() + "-watch";
+        return key + "-watch";
     }
 
-    /** Returns the device types for which the table is evaluated. */
-    List<String> deviceTypes() {
-        return deviceTypes;
+    Optional<AlertRule> rule(String code) {
+        return rules.stream().filter(rule -> rule.code().equals(code)).findFirst();
     }
 }

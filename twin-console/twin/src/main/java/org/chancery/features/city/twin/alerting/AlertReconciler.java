@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
@@ -36,7 +37,7 @@ final class AlertReconciler {
 
     private static final int MAX_CONCURRENT = 6;
 
-    /** Slots that inspections may not use, so that traffic and air alerts never wait for them. */
+    /** Slots that inspections may not use, so that the alerts of declared rules never wait for them. */
     private static final int RESERVED_SLOTS = 2;
 
     private final AlertService alerts;
@@ -45,6 +46,7 @@ final class AlertReconciler {
     private final InstantSource clock;
     private final Executor executor;
     private final Runnable repeat;
+    private final Predicate<String> isDeclared;
 
     private final Set<Key> inFlight = ConcurrentHashMap.newKeySet();
     private final Map<Key, Long> backingOff = new ConcurrentHashMap<>();
@@ -54,20 +56,25 @@ final class AlertReconciler {
 
     private record PendingAlert(RuleBreach breach, String evidenceHash) {}
 
-    /** @param repeat requests another pass */
+    /**
+     * @param repeat requests another pass
+     * @param isDeclared tests a rule's code; the alerts of a rule that a release has removed are cleared
+     */
     AlertReconciler(
             AlertService alerts,
             TwinJournal journal,
             EvidenceCollector evidenceCollector,
             InstantSource clock,
             Executor executor,
-            Runnable repeat) {
+            Runnable repeat,
+            Predicate<String> isDeclared) {
         this.alerts = alerts;
         this.journal = journal;
         this.evidenceCollector = evidenceCollector;
         this.clock = clock;
         this.executor = executor;
         this.repeat = repeat;
+        this.isDeclared = isDeclared;
     }
 
     /** @return the recovered breaches that no longer have an active alert */
@@ -83,16 +90,20 @@ final class AlertReconciler {
                 .filter(breach -> !busy.contains(breach.key()))
                 .sorted(Comparator.comparing(breach -> breach.config().priority()))
                 .forEach(breach -> nextAction(breach, active.get(breach.key()))
-                        .ifPresent(
-                                action -> submit(breach.key(), breach.config().rule(), action)));
-        active.forEach((key, alert) -> AlertRule.of(key.rule())
-                .filter(rule -> snapshot.evaluatedServices().contains(rule.service()))
-                .filter(rule -> !snapshot.breaches().containsKey(key) && !busy.contains(key))
-                .ifPresent(rule -> submit(
+                        .ifPresent(action ->
+                                submit(breach.key(), breach.config().rule().isAboutDevice(), action)));
+        active.forEach((key, alert) -> {
+            AlertRule rule = snapshot.evaluatedRules().get(key.rule());
+            if (!snapshot.breaches().containsKey(key)
+                    && !busy.contains(key)
+                    && (rule != null || !isDeclared.test(key.rule()))) {
+                submit(
                         key,
-                        rule,
+                        rule == null || rule.isAboutDevice(),
                         () -> alerts.clear(
-                                TWIN, alert.id(), snapshot.recovered().contains(key)))));
+                                TWIN, alert.id(), snapshot.recovered().contains(key)));
+            }
+        });
         Set<Key> ended = new HashSet<>(snapshot.recovered());
         ended.removeAll(active.keySet());
         ended.removeAll(busy);
@@ -141,7 +152,7 @@ final class AlertReconciler {
                         breach.value(),
                         breach.threshold(),
                         pending.evidenceHash(),
-                        breach.config().rule().service().key(),
+                        breach.config().rule().service(),
                         breach.caseSubject()));
     }
 
@@ -156,7 +167,7 @@ final class AlertReconciler {
      * resolved or needs no action.
      */
     private boolean needsCase(RuleBreach breach, Alert alert) {
-        boolean repeat = breach.config().rule().service() != AlertCaseType.IOT
+        boolean repeat = !breach.config().rule().isAboutDevice()
                 && alert.nextCase()
                         .filter(from -> !clock.instant().isBefore(from))
                         .isPresent();
@@ -165,9 +176,8 @@ final class AlertReconciler {
                 && alert.state() != AlertService.State.SILENCED;
     }
 
-    private void submit(Key key, AlertRule rule, Runnable action) {
-        if (inFlight.size()
-                >= (rule.service() == AlertCaseType.IOT ? MAX_CONCURRENT - RESERVED_SLOTS : MAX_CONCURRENT)) {
+    private void submit(Key key, boolean canWait, Runnable action) {
+        if (inFlight.size() >= (canWait ? MAX_CONCURRENT - RESERVED_SLOTS : MAX_CONCURRENT)) {
             return;
         }
         inFlight.add(key);

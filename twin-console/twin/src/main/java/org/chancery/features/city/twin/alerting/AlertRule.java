@@ -1,64 +1,63 @@
 package org.chancery.features.city.twin.alerting;
 
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.rules.AlertThreshold.Aggregation;
 
-/** The alert rules. Only traffic and air rules lead to device commands, and they use only trusted readings. */
-enum AlertRule {
-    CONGESTION(
-            AlertCaseType.CTT,
-            CityVocabulary.OCCUPANCY,
-            CityVocabulary.QUEUE,
-            CityVocabulary.SPEED,
-            CityVocabulary.TRAVEL_TIME),
-    POLLUTION(AlertCaseType.CTE, CityVocabulary.AQI, CityVocabulary.PM25),
-    LAMP_DARK(AlertCaseType.IOT, CityVocabulary.POWER),
-    LAMP_BY_DAY(AlertCaseType.IOT, CityVocabulary.POWER),
-    METER_BACKWARDS(AlertCaseType.IOT, CityVocabulary.ENERGY),
-    SPOOFED(AlertCaseType.IOT),
-    DRIFTING(AlertCaseType.IOT),
-    STUCK(AlertCaseType.IOT),
-    IMPOSSIBLE(AlertCaseType.IOT),
-    REPLAYED(AlertCaseType.IOT),
-    CLOCK_SHIFTED(AlertCaseType.IOT),
-    SILENT(AlertCaseType.IOT);
+/**
+ * An alert rule: one that a domain declares, or one of the constants, which are about a device itself. Only declared
+ * rules lead to device commands, and they use only trusted readings.
+ *
+ * @param code the name in tables and alerts
+ * @param attributes those that a table may choose from; empty if the rule counts faults
+ * @see CityDomain.Alert
+ */
+record AlertRule(
+        String code, String service, List<String> attributes, List<String> types, String subjectLink, String where) {
 
-    private final AlertCaseType service;
-    private final List<String> attributes;
+    /** The service of the rules about a device itself. */
+    static final String INSPECTION = "iot";
 
-    AlertRule(AlertCaseType service, String... attributes) {
-        this.service = service;
-        this.attributes = List.of(attributes);
+    static final AlertRule LAMP_DARK = aboutDevice("lamp-dark", CityVocabulary.POWER);
+    static final AlertRule LAMP_BY_DAY = aboutDevice("lamp-by-day", CityVocabulary.POWER);
+    static final AlertRule METER_BACKWARDS = aboutDevice("meter-backwards", CityVocabulary.ENERGY);
+    static final AlertRule SPOOFED = aboutDevice("spoofed");
+    static final AlertRule DRIFTING = aboutDevice("drifting");
+    static final AlertRule STUCK = aboutDevice("stuck");
+    static final AlertRule IMPOSSIBLE = aboutDevice("impossible");
+    static final AlertRule REPLAYED = aboutDevice("replayed");
+    static final AlertRule CLOCK_SHIFTED = aboutDevice("clock-shifted");
+    static final AlertRule SILENT = aboutDevice("silent");
+
+    static final List<AlertRule> DEVICE_RULES = List.of(
+            LAMP_DARK,
+            LAMP_BY_DAY,
+            METER_BACKWARDS,
+            SPOOFED,
+            DRIFTING,
+            STUCK,
+            IMPOSSIBLE,
+            REPLAYED,
+            CLOCK_SHIFTED,
+            SILENT);
+
+    private static AlertRule aboutDevice(String code, String... attributes) {
+        return new AlertRule(code, INSPECTION, List.of(attributes), List.of(), "", "");
     }
 
-    static Optional<AlertRule> of(String code) {
-        return Arrays.stream(values()).filter(rule -> rule.code().equals(code)).findFirst();
+    static AlertRule of(String code, CityDomain.Alert alert) {
+        return new AlertRule(code, alert.service(), alert.attributes(), alert.types(), alert.subject(), alert.where());
     }
 
-    /** Returns the code used in tables, alerts and message bundles. */
-    String code() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    AlertCaseType service() {
-        return service;
-    }
-
-    /** Returns the attributes that a table may choose from; empty for a rule about the device itself. */
-    List<String> attributes() {
-        return attributes;
+    boolean isAboutDevice() {
+        return service.equals(INSPECTION);
     }
 
     Aggregation measure() {
-        return switch (this) {
-            case CONGESTION, POLLUTION, LAMP_DARK, LAMP_BY_DAY -> Aggregation.MEAN;
-            default -> Aggregation.TOTAL;
-        };
+        return attributes.isEmpty() || this == METER_BACKWARDS ? Aggregation.TOTAL : Aggregation.MEAN;
     }
 
     /**
@@ -66,26 +65,19 @@ enum AlertRule {
      * meter reveals household data.
      */
     boolean appliesTo(CityEntity device) {
-        return switch (this) {
-            case REPLAYED, CLOCK_SHIFTED -> true;
-            case SILENT -> device.value(CityVocabulary.PERIOD).orElse(null) instanceof Number;
-            case CONGESTION ->
-                !device.isPersonal()
-                        && device.value(CityVocabulary.ENTRY).equals(Optional.of(true))
-                        && !device.links(CityVocabulary.ON_CORRIDOR).isEmpty();
-            case POLLUTION ->
-                !device.isPersonal()
-                        && !device.links(CityVocabulary.IN_DISTRICT).isEmpty();
-            default -> !device.isPersonal();
-        };
+        if (this == SILENT) {
+            return device.value(CityVocabulary.PERIOD).orElse(null) instanceof Number;
+        }
+        return this == REPLAYED
+                || this == CLOCK_SHIFTED
+                || !device.isPersonal()
+                        && (isAboutDevice() || types.contains(device.type()))
+                        && (where.isEmpty() || device.value(where).equals(Optional.of(true)))
+                        && (subjectLink.isEmpty() || !device.links(subjectLink).isEmpty());
     }
 
     /** Returns the alert subject for a device that this rule {@linkplain #appliesTo applies to}. */
     String subject(CityEntity device) {
-        return switch (service) {
-            case CTT -> device.links(CityVocabulary.ON_CORRIDOR).getFirst();
-            case CTE -> device.links(CityVocabulary.IN_DISTRICT).getFirst();
-            case IOT -> device.id();
-        };
+        return subjectLink.isEmpty() ? device.id() : device.links(subjectLink).getFirst();
     }
 }

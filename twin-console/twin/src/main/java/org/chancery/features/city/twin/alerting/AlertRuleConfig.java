@@ -29,14 +29,13 @@ record AlertRuleConfig(
     /** @throws IllegalArgumentException if the row is invalid */
     static AlertRuleConfig of(AlertCaseType service, AlertEvidence.DecisionRef source) {
         Map<String, Object> cells = source.outputs();
-        AlertRule rule = AlertRule.of(cell(cells, "rule", String.class))
-                .filter(known -> known.service() == service)
+        AlertRule rule = service.rule(cell(cells, "rule", String.class))
                 .orElseThrow(() -> new IllegalArgumentException("this table has no rule " + cells.get("rule")));
         String attribute = rule.attributes().isEmpty() ? "" : cell(cells, "attribute", String.class);
         if (!rule.attributes().isEmpty() && !rule.attributes().contains(attribute)) {
             throw new IllegalArgumentException("attribute must be one of " + rule.attributes());
         }
-        boolean perDevice = service == AlertCaseType.IOT;
+        boolean perDevice = rule.isAboutDevice();
         return new AlertRuleConfig(
                 rule,
                 attribute,

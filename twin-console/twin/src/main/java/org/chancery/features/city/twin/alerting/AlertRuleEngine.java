@@ -19,6 +19,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.KnowledgeGraph;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinEvent;
@@ -97,7 +98,8 @@ public final class AlertRuleEngine implements AutoCloseable {
                 new EvidenceCollector(readModel, graph),
                 config.clock(),
                 executor,
-                reconcileLoop::wake);
+                reconcileLoop::wake,
+                this::isDeclared);
         this.subscription = journal.subscribe(this::enqueue);
         tableLoop.start(executor, POLL_INTERVAL, this::reloadTables);
         detectionLoop.start(executor, SWEEP_INTERVAL, this::detect);
@@ -115,7 +117,9 @@ public final class AlertRuleEngine implements AutoCloseable {
     private void reloadTables() {
         AlertRuleTables before = tables;
         tables = before.reload(
-                services.cityCases()::evaluateDecision, config.clock().instant().isAfter(deploymentDeadline));
+                readModel.now().domains(),
+                services.cityCases()::evaluateDecision,
+                config.clock().instant().isAfter(deploymentDeadline));
         if (!tables.errors().equals(before.errors())
                 || System.nanoTime() - lastErrorLogNanos > ERROR_LOG_INTERVAL.toNanos()) {
             lastErrorLogNanos = System.nanoTime();
@@ -127,6 +131,12 @@ public final class AlertRuleEngine implements AutoCloseable {
                             error));
         }
         detectionLoop.wake();
+    }
+
+    /** Asks the engine, because the loaded domains may be older than the alert. */
+    private boolean isDeclared(String rule) {
+        return AlertCaseType.of(CityDomains.of(services.cityCases().domainFiles())).stream()
+                .anyMatch(service -> service.rule(rule).isPresent());
     }
 
     private void enqueue(List<TwinEvent> events) {

@@ -1,28 +1,31 @@
 package org.chancery.features.city.twin.alerting;
 
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.model.DecisionResult;
 import org.chancery.features.city.twin.AlertEvidence;
+import org.chancery.features.city.twin.CityDomains;
 
 /**
  * The last valid version of each service's rule table, and the errors in the active versions. Immutable.
  *
+ * @param valid by service
  * @param errors by decision, in English
  */
-record AlertRuleTables(Map<AlertCaseType, Table> valid, Map<String, String> errors) {
+record AlertRuleTables(Map<String, Table> valid, Map<String, String> errors) {
 
     static final AlertRuleTables EMPTY = new AlertRuleTables(Map.of(), Map.of());
 
     /** @param rows by device type */
-    record Table(int version, Map<String, List<AlertRuleConfig>> rows) {}
+    record Table(AlertCaseType service, int version, Map<String, List<AlertRuleConfig>> rows) {}
 
     /**
      * Checks each table's version and loads the new ones. If the engine is unavailable, a table's state stays
@@ -30,16 +33,19 @@ record AlertRuleTables(Map<AlertCaseType, Table> valid, Map<String, String> erro
      *
      * @param deployed whether all tables should be deployed by now
      */
-    AlertRuleTables reload(BiFunction<String, Map<String, Object>, DecisionResult> decide, boolean deployed) {
-        Map<AlertCaseType, Table> loaded = new EnumMap<>(AlertCaseType.class);
-        loaded.putAll(valid);
+    AlertRuleTables reload(
+            CityDomains domains, BiFunction<String, Map<String, Object>, DecisionResult> decide, boolean deployed) {
+        Map<String, Table> loaded = new TreeMap<>();
         Map<String, String> newErrors = new TreeMap<>();
-        for (AlertCaseType service : AlertCaseType.values()) {
+        for (AlertCaseType service : AlertCaseType.of(domains)) {
+            Table known = loaded.compute(service.key(), (key, none) -> valid.get(key));
             try {
                 int version = evaluate(decide, service, service.deviceTypes().getFirst())
                         .version();
-                if (!valid.containsKey(service) || valid.get(service).version() != version) {
-                    load(decide, service, version).ifPresent(table -> loaded.put(service, table));
+                if (known == null
+                        || known.version() != version
+                        || !known.service().equals(service)) {
+                    load(decide, service, version).ifPresent(table -> loaded.put(service.key(), table));
                 }
             } catch (EngineException.NotCurrent | EngineException.NoQuorum notNow) {
                 newErrors.compute(service.decision(), (decision, none) -> errors.get(decision));
@@ -52,9 +58,16 @@ record AlertRuleTables(Map<AlertCaseType, Table> valid, Map<String, String> erro
         return new AlertRuleTables(loaded, newErrors);
     }
 
+    /** Returns the rules of the services that have a valid table, by code. */
+    Map<String, AlertRule> rules() {
+        return valid.values().stream()
+                .flatMap(table -> table.service().rules().stream())
+                .collect(Collectors.toMap(AlertRule::code, rule -> rule, (first, _) -> first));
+    }
+
     /** Returns the rule settings for a device type. If a rule has several rows, the first wins. */
     List<AlertRuleConfig> configsFor(String type) {
-        Map<AlertRule, AlertRuleConfig> first = new EnumMap<>(AlertRule.class);
+        Map<AlertRule, AlertRuleConfig> first = new LinkedHashMap<>();
         valid.values()
                 .forEach(table ->
                         table.rows().getOrDefault(type, List.of()).forEach(row -> first.putIfAbsent(row.rule(), row)));
@@ -62,7 +75,7 @@ record AlertRuleTables(Map<AlertCaseType, Table> valid, Map<String, String> erro
     }
 
     /** Loads a table; empty if another version became active in the meantime. */
-    private static Optional<Table> load(
+    static Optional<Table> load(
             BiFunction<String, Map<String, Object>, DecisionResult> decide, AlertCaseType service, int version) {
         Map<String, List<AlertRuleConfig>> rows = new HashMap<>();
         for (String type : service.deviceTypes()) {
@@ -74,7 +87,7 @@ record AlertRuleTables(Map<AlertCaseType, Table> valid, Map<String, String> erro
             Arrays.setAll(matched, index -> parseRow(service, result, index));
             rows.put(type, List.of(matched));
         }
-        return Optional.of(new Table(version, rows));
+        return Optional.of(new Table(service, version, rows));
     }
 
     private static AlertRuleConfig parseRow(AlertCaseType service, DecisionResult result, int index) {

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toMap;
 
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,12 +30,13 @@ final class BreachDetector {
 
     private final AlertRuleTables tables;
     private final Function<String, Optional<CityEntity>> entities;
+    private final Map<String, AlertRule> rules;
     private final ZoneId zone;
     private final Instant startedAt;
 
     private final Map<String, List<AlertRuleConfig>> configsByType = new HashMap<>();
     private final Map<String, MonitoredDevice> devices = new HashMap<>();
-    private final Map<AlertRule, AlertGrouper> groupers = new EnumMap<>(AlertRule.class);
+    private final Map<AlertRule, AlertGrouper> groupers = new HashMap<>();
     private final Set<DeviceRuleTracker> changed = new LinkedHashSet<>();
     private final Set<DeviceRuleTracker> active = new LinkedHashSet<>();
 
@@ -48,11 +48,11 @@ final class BreachDetector {
     private Instant latest = Instant.MIN;
 
     /**
-     * @param evaluatedServices the services with a loaded table; alerts of other services must be left unchanged
+     * @param evaluatedRules those with a loaded table, by code; alerts of other declared rules must be left unchanged
      * @param recovered breaches that ended because readings recovered; any other absent breach ended for lack of data
      */
     record Snapshot(
-            Set<AlertCaseType> evaluatedServices,
+            Map<String, AlertRule> evaluatedRules,
             Map<RuleBreach.Key, RuleBreach> breaches,
             Set<RuleBreach.Key> recovered) {
 
@@ -69,6 +69,7 @@ final class BreachDetector {
     BreachDetector(
             AlertRuleTables tables, Function<String, Optional<CityEntity>> entities, ZoneId zone, Instant startedAt) {
         this.tables = tables;
+        this.rules = tables.rules();
         this.entities = entities;
         this.zone = zone;
         this.startedAt = startedAt;
@@ -76,7 +77,7 @@ final class BreachDetector {
 
     /** Resumes an active alert: its members stay in breach until readings show otherwise. */
     void resume(AlertService.Alert alert) {
-        AlertRule.of(alert.rule())
+        Optional.ofNullable(rules.get(alert.rule()))
                 .ifPresent(rule -> alert.members()
                         .forEach(member -> device(member)
                                 .flatMap(device -> device.tracker(rule))
@@ -129,7 +130,7 @@ final class BreachDetector {
             stale = false;
             breaches = findBreaches(now);
         }
-        return new Snapshot(tables.valid().keySet(), breaches, Set.copyOf(recovered));
+        return new Snapshot(rules, breaches, Set.copyOf(recovered));
     }
 
     /** Drops the recovery status of alerts that have been cleared. */
@@ -155,7 +156,7 @@ final class BreachDetector {
     private Map<RuleBreach.Key, RuleBreach> findBreaches(Instant now) {
         active.removeIf(tracker -> !tracker.device.has(tracker));
         active.stream().collect(groupingBy(tracker -> tracker.config.rule())).forEach((rule, trackers) -> {
-            if (rule.service() == AlertCaseType.IOT) {
+            if (rule.isAboutDevice()) {
                 grouper(rule).assignSubjects(trackers, now);
             } else {
                 trackers.stream()
@@ -183,7 +184,7 @@ final class BreachDetector {
     }
 
     private static boolean isGrouped(DeviceRuleTracker tracker) {
-        return tracker.config.rule().service() == AlertCaseType.IOT && !AlertGrouper.hasOwnAlert(tracker);
+        return tracker.config.rule().isAboutDevice() && !AlertGrouper.hasOwnAlert(tracker);
     }
 
     private static RuleBreach.Key key(DeviceRuleTracker tracker) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.chancery.engine.api.model.DecisionResult;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.TwinEvent;
 
@@ -23,7 +24,7 @@ public final class DryRunEvaluator {
             BiFunction<String, Map<String, Object>, DecisionResult> decide,
             ZoneId zone,
             Instant start) {
-        AlertRuleTables tables = AlertRuleTables.EMPTY.reload(decide, true);
+        AlertRuleTables tables = AlertRuleTables.EMPTY.reload(CityDomains.BUILT_IN, decide, true);
         if (!tables.errors().isEmpty()) {
             throw new IllegalArgumentException("invalid rule tables: " + tables.errors());
         }

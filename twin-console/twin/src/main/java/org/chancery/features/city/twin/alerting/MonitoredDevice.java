@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collection;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +18,10 @@ import org.chancery.features.city.twin.SensorReading;
 /** A monitored device. Routes its readings and faults to the rules that they count towards. */
 final class MonitoredDevice {
 
-    private final Map<AlertRule, AlertRuleConfig> configs = new EnumMap<>(AlertRule.class);
+    private final Map<AlertRule, AlertRuleConfig> configs = new LinkedHashMap<>();
 
     /** Created lazily, on first use. */
-    private final Map<AlertRule, DeviceRuleTracker> trackers = new EnumMap<>(AlertRule.class);
+    private final Map<AlertRule, DeviceRuleTracker> trackers = new LinkedHashMap<>();
 
     private final ZoneId zone;
     private CityEntity entity;
@@ -147,11 +147,9 @@ final class MonitoredDevice {
         }
         boolean inHours = config.isAllDay() || config.covers(at.atZone(zone).getHour());
         Object switched = lastSwitchReading == null ? "auto" : lastSwitchReading.value();
-        boolean applies = switch (rule) {
-            case LAMP_DARK -> switched.equals("on") || switched.equals("auto") && inHours;
-            case LAMP_BY_DAY -> !switched.equals("on") && inHours;
-            default -> inHours;
-        };
+        boolean applies = rule == AlertRule.LAMP_DARK
+                ? switched.equals("on") || switched.equals("auto") && inHours
+                : inHours && !(rule == AlertRule.LAMP_BY_DAY && switched.equals("on"));
         return applies ? tracker(rule) : Optional.empty();
     }
 

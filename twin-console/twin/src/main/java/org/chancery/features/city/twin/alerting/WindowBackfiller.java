@@ -59,7 +59,7 @@ record WindowBackfiller(TwinReadModel readModel) {
     private List<SensorReading> loadReadings(
             MonitoredDevice device, Collection<SensorReading> last, Instant now, boolean withinLimit) {
         boolean triggersCommands =
-                device.configs().stream().anyMatch(config -> config.rule().service() != AlertCaseType.IOT);
+                device.configs().stream().anyMatch(config -> !config.rule().isAboutDevice());
         Duration lookback = device.configs().stream()
                 .map(config -> config.threshold().lookback())
                 .max(Comparator.naturalOrder())

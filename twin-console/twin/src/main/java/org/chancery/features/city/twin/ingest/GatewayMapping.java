@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
-import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -34,7 +33,11 @@ import tools.jackson.databind.json.JsonMapper;
  * @param values by attribute
  */
 public record GatewayMapping(
-        JsonPointer records, String device, Optional<JsonPointer> time, Map<String, ValueSource> values) {
+        JsonPointer records,
+        String device,
+        Optional<JsonPointer> time,
+        Map<String, ValueSource> values,
+        Set<String> types) {
 
     private static final int MAX_KEY_LENGTH = 200;
     private static final String BY_KEY = "key";
@@ -51,13 +54,12 @@ public record GatewayMapping(
      * @param deviceKey the gateway's name for the device
      * @param timed false if the time is that of arrival
      */
-    record MappedReport(String deviceKey, Instant time, boolean timed, Map<String, Object> values) {
+    record MappedReport(String deviceKey, Instant time, boolean timed, Map<String, Object> values, Set<String> types) {
 
-        /** Returns the ids that the key can stand for: itself, or the id made from it for any type. */
+        /** Returns the ids that the key can stand for: itself, or the id made from it for any declared type. */
         Stream<String> candidateIds() {
             String name = CityVocabulary.encodeKey(deviceKey);
-            return Stream.concat(
-                    Stream.of(deviceKey), NgsiVocabulary.TYPES.stream().map(type -> CityVocabulary.id(type, name)));
+            return Stream.concat(Stream.of(deviceKey), types.stream().map(type -> CityVocabulary.id(type, name)));
         }
     }
 
@@ -69,7 +71,7 @@ public record GatewayMapping(
         return city.entity(CityVocabulary.id(CityVocabulary.GATEWAY, login))
                 .filter(entity -> entity.type().equals(CityVocabulary.GATEWAY)
                         && validate(entity).isEmpty())
-                .map(GatewayMapping::of);
+                .map(gateway -> of(gateway, city.domains().all().types().keySet()));
     }
 
     /** Returns what is wrong with a gateway's mapping, in English; empty for any other entity. */
@@ -77,14 +79,14 @@ public record GatewayMapping(
         try {
             Optional.of(entity)
                     .filter(it -> it.type().equals(CityVocabulary.GATEWAY))
-                    .ifPresent(GatewayMapping::of);
+                    .ifPresent(gateway -> of(gateway, Set.of()));
             return Optional.empty();
         } catch (IllegalArgumentException invalid) {
             return Optional.of("mapping: " + invalid.getMessage());
         }
     }
 
-    private static GatewayMapping of(CityEntity gateway) {
+    private static GatewayMapping of(CityEntity gateway, Set<String> types) {
         JsonNode json = JsonMapper.shared()
                 .valueToTree(gateway.value(CityVocabulary.MAPPING).orElse(Map.of()));
         require(
@@ -112,7 +114,8 @@ public record GatewayMapping(
                 json.optional("records").map(GatewayMapping::parsePath).orElse(JsonPointer.empty()),
                 device,
                 json.optional("time").map(GatewayMapping::parsePath),
-                values);
+                values,
+                types);
     }
 
     private static JsonPointer parsePath(JsonNode path) {
@@ -163,7 +166,7 @@ public record GatewayMapping(
         String key = device.startsWith("/") ? item.at(device).asString("") : outerKey;
         require(!key.isEmpty() && key.length() <= MAX_KEY_LENGTH, "A record has no valid device at " + device + ".");
         Instant at = time.map(item::at).map(GatewayMapping::parseTime).orElse(arrivedAt);
-        return Optional.of(new MappedReport(key, at.truncatedTo(ChronoUnit.MILLIS), time.isPresent(), found));
+        return Optional.of(new MappedReport(key, at.truncatedTo(ChronoUnit.MILLIS), time.isPresent(), found, types));
     }
 
     private Map<String, Object> readValues(JsonNode item) {

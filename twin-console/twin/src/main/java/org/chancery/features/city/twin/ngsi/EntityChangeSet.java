@@ -2,6 +2,7 @@ package org.chancery.features.city.twin.ngsi;
 
 import static org.chancery.features.city.twin.NgsiService.MAX_ENTITIES;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,9 +13,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
+import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.ngsi.NgsiException.Kind;
 
@@ -28,17 +31,19 @@ final class EntityChangeSet {
     private final CityState state;
     private final Function<CityEntity, List<String>> validator;
     private final NgsiAuditTrail audit;
+    private final ObservationMapper observations;
     private final List<TwinEvent> events = new ArrayList<>();
     private final Map<String, Optional<CityEntity>> changed = new HashMap<>();
     private final int entityCount;
     private int length;
     private boolean topologyAllowed;
 
-    EntityChangeSet(NgsiExchange exchange, Function<CityEntity, List<String>> validator, NgsiAuditTrail audit) {
+    EntityChangeSet(NgsiExchange exchange, Function<CityEntity, List<String>> validator, String node, Instant now) {
         this.exchange = exchange;
         this.state = exchange.readModel().now();
         this.validator = validator;
-        this.audit = audit;
+        this.audit = new NgsiAuditTrail(exchange, node, now);
+        this.observations = new ObservationMapper(state.domains(), now);
         topologyAllowed = exchange.actor().hasRole(Actor.Role.ADMINISTRATOR);
         entityCount = state.entities().size();
     }
@@ -86,9 +91,11 @@ final class EntityChangeSet {
         checkSize(text);
         List<String> violations = validator.apply(entity);
         NgsiException.require(violations.isEmpty(), "SHACL validation failed: " + String.join("; ", violations));
+        List<SensorReading> readings = observations.toReadings(entity, attributeNames);
         recordChange(entity.id(), Optional.of(entity));
         length += text.length();
         add(entity.id(), new TwinEvent.EntityUpserted(entity));
+        events.addAll(readings);
     }
 
     void remove(String id) {
@@ -100,7 +107,7 @@ final class EntityChangeSet {
     }
 
     private void recordChange(String id, Optional<CityEntity> after) {
-        boolean changesTopology = ProtectedEntityAttributes.differs(find(id), after);
+        boolean changesTopology = ProtectedEntityAttributes.differs(find(id), after, state.domains());
         if (changesTopology && !topologyAllowed) {
             throw Kind.FORBIDDEN.exception(
                     "Only an administrator can add or delete devices, roads, corridors, districts"
@@ -138,8 +145,12 @@ final class EntityChangeSet {
     }
 
     void requireWritable(CityEntity entity, Collection<String> attributeNames) {
+        if (state.domains().isFrom(entity.type(), CityDomain.Source.NGSI_LD)) {
+            return;
+        }
         for (String name : attributeNames) {
-            if (NgsiVocabulary.TYPES.contains(entity.type()) && NgsiVocabulary.DYNAMIC_ATTRIBUTES.contains(name)
+            if (state.domains().reading(entity.type(), name).isPresent()
+                    || NgsiVocabulary.TYPES.contains(entity.type()) && NgsiVocabulary.DYNAMIC_ATTRIBUTES.contains(name)
                     || state.reported(entity.id()).containsKey(name)) {
                 throw Kind.UNSUPPORTED.exception(name + " cannot be written here: readings come from their devices over"
                         + " MQTT, and commands from cases. Leave it out.");

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.SensorReading;
@@ -69,6 +70,8 @@ final class EntityChangeTracker {
     private Optional<EntityChange> startChange(String device, TwinEvent event) {
         Optional<CityEntity> entity = Optional.ofNullable(entities.get(device));
         return entity.filter(_ -> !readModel.isPersonal(device))
+                // the write that gave these readings was a change itself
+                .filter(known -> !readModel.now().domains().isFrom(known.type(), CityDomain.Source.NGSI_LD))
                 .map(_ -> new EntityChange(entity, entity, new ArrayList<>(List.of(event))));
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.ngsi;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,15 +9,24 @@ import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.ImportBatchResult;
 import org.chancery.features.city.twin.ImportBatchResult.Change;
 import org.chancery.features.city.twin.ImportBatchResult.EntityOutcome;
 import org.locationtech.jts.algorithm.locate.SimplePointInAreaLocator;
 import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Envelope;
+import org.locationtech.jts.geom.Geometry;
 
 /** Merges the entities of one import batch into the city. It does not write unchanged ones. Not thread-safe. */
 final class EntityMerger {
 
-    private final NgsiExchange exchange;
+    /** The district of a city that has none of its own. */
+private static final CityEntity WHOLE_CITY = CityEntity.of(CityVocabulary.DISTRICT, "whole-city").withName("全市", "Whole city");
+
+/** About a kilometre, for devices at the edge of the map. */
+private static final double MARGIN_DEGREES = 0.01;
+
+private final NgsiExchange exchange;
     private final EntityChangeSet changes;
     private final CityState city;
 
@@ -36,6 +46,7 @@ final class EntityMerger {
             Optional<CityEntity> before = changes.find(fragment.requireId());
             CityEntity after = linkToDistrict(before.map(known -> update(known, fragment))
                     .orElseGet(() -> fragment.toEntity(fragment.requireId())));
+            NgsiException.require(city.domains().type(after.type()).isPresent(), ImportBatchResult.UNKNOWN_TYPE);
             if (before.filter(after::equals).isPresent()) {
                 return new EntityOutcome(Change.UNCHANGED, "", List.of());
             }
@@ -69,12 +80,28 @@ final class EntityMerger {
     }
 
     private CityEntity linkToDistrict(CityEntity entity) {
+if (districts.isEmpty() && !entity.attributes().containsKey(CityVocabulary.IN_DISTRICT) && city.domains().type(entity.type()).filter(type -> type.requires().contains(CityVocabulary.IN_DISTRICT)).isPresent()) {
+entity.location().ifPresent(this::createWholeCity);
+}
         return entity.attributes().containsKey(CityVocabulary.IN_DISTRICT)
                 ? entity
                 : entity.withLinks(CityVocabulary.IN_DISTRICT, findDistrict(entity));
     }
 
-    /** Returns the id of the district in which the entity lies, if any. */
+    /** Many extracts have no boundaries. Creates a district around the roads and buildings, if the device is there. */
+private void createWholeCity(Geometry device) {
+Envelope extent = new Envelope();
+Stream.of(CityVocabulary.ROAD, CityVocabulary.BUILDING).flatMap(type -> city.ofType(type).stream()).flatMap(entity -> entity.location().stream())
+.forEach(place -> extent.expandToInclude(place.getEnvelopeInternal()));
+extent.expandBy(MARGIN_DEGREES);
+if (extent.contains(device.getEnvelopeInternal())) {
+CityEntity district = WHOLE_CITY.withLocation(device.getFactory().toGeometry(extent));
+changes.create(district);
+districts.put(district.id(), district);
+}
+}
+
+/** Returns the id of the district in which the entity lies, if any. */
     private List<String> findDistrict(CityEntity entity) {
         if (entity.type().equals(CityVocabulary.DISTRICT) || entity.location().isEmpty()) {
             return List.of();
@@ -84,7 +111,8 @@ final class EntityMerger {
                 .filter(district -> district.location()
                         .filter(area -> SimplePointInAreaLocator.isContained(centre, area))
                         .isPresent())
-                .limit(1)
+                .sorted(Comparator.comparing(district -> district.id().equals(WHOLE_CITY.id())))
+.limit(1)
                 .map(CityEntity::id)
                 .toList();
     }

@@ -57,8 +57,7 @@ final class EntityWriter {
     }
 
     private List<TwinEvent> collect(NgsiExchange exchange, Consumer<EntityChangeSet> operation) {
-        EntityChangeSet changes =
-                new EntityChangeSet(exchange, validator, new NgsiAuditTrail(exchange, node, clock.instant()));
+        EntityChangeSet changes = new EntityChangeSet(exchange, validator, node, clock.instant());
         operation.accept(changes);
         return changes.events();
     }

@@ -33,6 +33,10 @@ final class JsonLdContextHandler {
     private static final Pattern CORE_URL =
             Pattern.compile("https://uri\\.etsi\\.org/ngsi-ld/v1/ngsi-ld-core-context(-v1\\.\\d+)?\\.jsonld");
 
+    /** The contexts of FIWARE's Smart Data Models. They are not fetched: their terms are read as the city's. */
+    private static final Pattern SMART_DATA_MODELS_URL = Pattern.compile(
+            "https://(raw\\.githubusercontent\\.com/smart-data-models|smart-data-models\\.github\\.io|smartdatamodels\\.org)/[\\w./-]{0,200}context\\.jsonld");
+
     /** Matches any host, because each node and proxy has its own name. */
     private static final Pattern LOCAL_URL = Pattern.compile("[^\\s<>\"]{0,200}" + JsonLdContext.PATH + "([a-z0-9-]+)");
 
@@ -66,6 +70,9 @@ final class JsonLdContextHandler {
     }
 
     private static Object resolveUrl(String url, TwinReadModel readModel) {
+        if (SMART_DATA_MODELS_URL.matcher(url).matches()) {
+            return NgsiVocabulary.context("city").orElseThrow();
+        }
         Matcher local = LOCAL_URL.matcher(url);
         require(local.matches() || NgsiJson.isUri(url), "An @context reference must be a URI.");
         return Optional.of(local)

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
@@ -28,6 +30,9 @@ final class NgsiEntityView {
 
     /** @param overrides readings and commands that override the state, which may already be newer */
     static CityEntity of(CityEntity entity, CityState state, List<TwinEvent> overrides) {
+        if (state.domains().isFrom(entity.type(), CityDomain.Source.NGSI_LD)) {
+            return entity; // its readings are made from its properties, which its writer expects back unchanged
+        }
         if (entity.isPersonal()) {
             return entity; // a confirmed command would also reveal a reading
         }
@@ -41,7 +46,7 @@ final class NgsiEntityView {
             }
         }
         Map<String, EntityAttribute> all = new LinkedHashMap<>(entity.attributes());
-        reported.forEach((name, reading) -> all.put(name, toAttribute(reading)));
+        reported.forEach((name, reading) -> all.put(name, toAttribute(reading, state.domains())));
         desired.forEach((name, command) -> all.put(NgsiVocabulary.desiredName(name), toAttribute(command)));
         if (isMobile(reported)) {
             toLocation(reported.get(CityVocabulary.LONGITUDE), reported.get(CityVocabulary.LATITUDE))
@@ -67,11 +72,12 @@ final class NgsiEntityView {
         return reading.quality().verdict() != ReadingQuality.Verdict.REJECT;
     }
 
-    static EntityAttribute toAttribute(SensorReading reading) {
+    static EntityAttribute toAttribute(SensorReading reading, CityDomains domains) {
         Map<String, Object> metadata = NgsiJson.of("observedAt", reading.at().toString());
-        if (NgsiVocabulary.UNITS.containsKey(reading.attribute())) {
-            metadata.put("unitCode", NgsiVocabulary.UNITS.get(reading.attribute()));
-        }
+        domains.attribute(reading.attribute())
+                .map(CityDomain.Attribute::unitCode)
+                .filter(code -> !code.isEmpty())
+                .ifPresent(code -> metadata.put("unitCode", code));
         boolean trusted = reading.quality().verdict() == ReadingQuality.Verdict.TRUST;
         metadata.put(NgsiVocabulary.QUALITY, property(trusted ? "trusted" : "suspect"));
         if (reading.isVouchedByGateway()) {

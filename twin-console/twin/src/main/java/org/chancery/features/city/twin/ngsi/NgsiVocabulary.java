@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 
-/** The terms of the two built-in contexts, and the units of the city's readings. */
+/** The terms of the two built-in contexts. */
 public final class NgsiVocabulary {
 
     static final String NGSI_LD = "https://uri.etsi.org/ngsi-ld/";
@@ -23,6 +23,7 @@ public final class NgsiVocabulary {
     static final String DOUBT = "doubt";
     static final String VOUCHED_BY = "vouchedBy";
 
+    /** The types that are terms of the city context. A new one would rename stored data. */
     public static final Set<String> TYPES = Set.of(
             CityVocabulary.DISTRICT,
             CityVocabulary.CORRIDOR,
@@ -46,20 +47,6 @@ public final class NgsiVocabulary {
             CityVocabulary.PARK,
             CityVocabulary.RAILWAY);
 
-    /** UN/CEFACT common codes, by attribute. */
-    static final Map<String, String> UNITS = Map.ofEntries(
-            Map.entry(CityVocabulary.OCCUPANCY, "P1"),
-            Map.entry(CityVocabulary.SPEED, "KMH"),
-            Map.entry(CityVocabulary.QUEUE, "C62"),
-            Map.entry(CityVocabulary.FLOW, "H10"),
-            Map.entry(CityVocabulary.TRAVEL_TIME, "SEC"),
-            Map.entry(CityVocabulary.LONGITUDE, "DD"),
-            Map.entry(CityVocabulary.LATITUDE, "DD"),
-            Map.entry(CityVocabulary.AQI, "C62"),
-            Map.entry(CityVocabulary.PM25, "GQ"),
-            Map.entry(CityVocabulary.ENERGY, "KWH"),
-            Map.entry(CityVocabulary.POWER, "KWT"));
-
     private static final List<String> CONTROLLABLE = List.of(
             CityVocabulary.PROGRAMME,
             CityVocabulary.MESSAGE,
@@ -68,12 +55,10 @@ public final class NgsiVocabulary {
             CityVocabulary.REGIME);
 
     /** The attributes of city entities that only devices and cases may set. */
-    static final Set<String> DYNAMIC_ATTRIBUTES = Set.copyOf(Stream.of(
-                    UNITS.keySet().stream(),
-                    CONTROLLABLE.stream(),
-                    CONTROLLABLE.stream().map(NgsiVocabulary::desiredName))
-            .flatMap(names -> names)
-            .toList());
+    static final Set<String> DYNAMIC_ATTRIBUTES = Set.copyOf(
+            Stream.of(CityVocabulary.READINGS.stream(), CONTROLLABLE.stream().map(NgsiVocabulary::desiredName))
+                    .flatMap(names -> names)
+                    .toList());
 
     /** See {@link ProtectedEntityAttributes}. */
     static final List<String> TOPOLOGY_ATTRIBUTES = List.of(
@@ -144,6 +129,11 @@ public final class NgsiVocabulary {
         return List.of("id", "type", CityVocabulary.NAME, CityVocabulary.LOCATION)
                         .contains(attribute)
                 || TOPOLOGY_ATTRIBUTES.contains(attribute);
+    }
+
+    /** Returns whether the name describes entities or readings in one of the built-in contexts. */
+    public static boolean isStaticTerm(String name) {
+        return STATIC_ATTRIBUTES.contains(name) || CORE_TERMS.containsKey(name);
     }
 
     /** Returns the name of the attribute that holds the desired value, such as {@code desiredProgramme}. */

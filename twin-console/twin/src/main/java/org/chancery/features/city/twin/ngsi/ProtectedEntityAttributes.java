@@ -3,6 +3,8 @@ package org.chancery.features.city.twin.ngsi;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 
@@ -13,7 +15,7 @@ import org.chancery.features.city.twin.CityVocabulary;
  */
 final class ProtectedEntityAttributes {
 
-    /** All other city types, including any added later, are part of the topology. */
+    /** All other declared types are part of the topology, unless their readings are written through NGSI-LD. */
     private static final Set<String> EXEMPT_TYPES = Set.of(
             CityVocabulary.PARCEL,
             CityVocabulary.BUILDING,
@@ -30,12 +32,14 @@ final class ProtectedEntityAttributes {
     private ProtectedEntityAttributes() {}
 
     /** Returns whether a change affects the topology. An empty argument means that the entity does not exist. */
-    static boolean differs(Optional<CityEntity> before, Optional<CityEntity> after) {
-        return !before.flatMap(ProtectedEntityAttributes::of).equals(after.flatMap(ProtectedEntityAttributes::of));
+    static boolean differs(Optional<CityEntity> before, Optional<CityEntity> after, CityDomains domains) {
+        return !before.flatMap(entity -> of(entity, domains)).equals(after.flatMap(entity -> of(entity, domains)));
     }
 
-    private static Optional<List<?>> of(CityEntity entity) {
-        boolean topological = NgsiVocabulary.TYPES.contains(entity.type()) && !EXEMPT_TYPES.contains(entity.type());
+    private static Optional<List<?>> of(CityEntity entity, CityDomains domains) {
+        boolean topological = domains.type(entity.type()).isPresent()
+                && !domains.isFrom(entity.type(), CityDomain.Source.NGSI_LD)
+                && !EXEMPT_TYPES.contains(entity.type());
         return topological || MARKER_ATTRIBUTES.stream().anyMatch(entity.attributes()::containsKey)
                 ? Optional.of(NgsiVocabulary.TOPOLOGY_ATTRIBUTES.stream()
                         .map(entity.attributes()::get)

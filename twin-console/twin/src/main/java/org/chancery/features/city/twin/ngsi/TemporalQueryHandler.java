@@ -148,7 +148,8 @@ final class TemporalQueryHandler {
     private List<EntityAttribute> history(CityEntity entity, String name, int limit) {
         if (!name.equals(CityVocabulary.LOCATION)) {
             return newestReadings(entity, name, limit).stream()
-                    .map(NgsiEntityView::toAttribute)
+                    .map(reading -> NgsiEntityView.toAttribute(
+                            reading, exchange.readModel().now().domains()))
                     .toList();
         }
         Map<Instant, SensorReading> latitudes = new HashMap<>();

@@ -11,6 +11,7 @@ import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CitySimulator;
 import org.chancery.features.city.twin.DigitalTwin;
@@ -24,6 +25,7 @@ import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.alerting.AlertRuleEngine;
+import org.chancery.features.city.twin.domain.DomainLoader;
 import org.chancery.features.city.twin.ingest.GatewayMapping;
 import org.chancery.features.city.twin.ingest.IngestPipeline;
 import org.chancery.features.city.twin.ngsi.NgsiContextBroker;
@@ -72,6 +74,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
                     engine.ledger().sideLedgers(),
                     services.households(),
                     () -> engine.ledgers().add(Actor.TWIN, TwinJournal.LEDGER)));
+            register(new DomainLoader(services.cityCases()::domainFiles, replica::useDomains));
             TwinReadModel unfiltered = replica.readModel();
             artifacts = new CaseArtifactResolver(engine, unfiltered);
             graph = register(new JenaKnowledgeGraph(replica, readModel(Actor.TWIN)));
@@ -157,6 +160,11 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     @Override
     public TwinReadModel readModel(Actor actor) {
         return replica.readModel(actor, AlertEvidence.COLLECTION::equals);
+    }
+
+    @Override
+    public CityDomains domains() {
+        return replica.readModel().now().domains();
     }
 
     @Override

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.chancery.engine.api.EngineException;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.IngestFault;
@@ -28,7 +30,8 @@ record DefaultTwinReadModel(
         SideLedgerService sideLedgers,
         HouseholdReadingCipher cipher,
         boolean includePersonal,
-        Predicate<String> readableCollections)
+        Predicate<String> readableCollections,
+        Supplier<CityDomains> domains)
         implements TwinReadModel {
 
     /** Withholds every device while the node is behind, since an unread entry may mark any of them personal. */
@@ -43,13 +46,13 @@ record DefaultTwinReadModel(
 
     @Override
     public CityState now() {
-        return new FilteredCityState(() -> applier.visible().city, this::isWithheld, cipher);
+        return new FilteredCityState(() -> applier.visible().city, this::isWithheld, cipher, domains);
     }
 
     @Override
     public CityState at(Instant moment) {
         CityState pastState = applier.query(projection -> projection.pastStates.at(moment, this::readBatch));
-        return new FilteredCityState(() -> pastState, this::isWithheld, cipher);
+        return new FilteredCityState(() -> pastState, this::isWithheld, cipher, domains);
     }
 
     private EventBatch readBatch(long entry) {

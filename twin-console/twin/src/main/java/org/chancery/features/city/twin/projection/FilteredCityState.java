@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.DeviceCommand;
@@ -14,8 +15,17 @@ import org.chancery.features.city.twin.SensorReading;
  * A state that hides the readings of some devices, and also their commands, since a confirmed command reveals a
  * reading.
  */
-record FilteredCityState(Supplier<CityState> state, Predicate<String> withheld, HouseholdReadingCipher cipher)
+record FilteredCityState(
+        Supplier<CityState> state,
+        Predicate<String> withheld,
+        HouseholdReadingCipher cipher,
+        Supplier<CityDomains> declared)
         implements CityState {
+
+    @Override
+    public CityDomains domains() {
+        return declared.get();
+    }
 
     @Override
     public Optional<CityEntity> entity(String id) {

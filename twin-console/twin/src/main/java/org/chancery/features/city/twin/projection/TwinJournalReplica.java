@@ -10,6 +10,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.api.HouseholdKeyProvider;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;
@@ -54,6 +55,7 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
 
     private LeaderTerm leaderTerm = new LeaderTerm(-1, 0);
     private volatile boolean creationRejected;
+    private volatile CityDomains domains = CityDomains.BUILT_IN;
 
     public static TwinJournalReplica start(
             TwinConfig config, SideLedgerService sideLedgers, HouseholdKeyProvider keys, Runnable createLedger) {
@@ -90,6 +92,11 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
         this.createLedger = createLedger;
         applier = new JournalApplier(config, tuning.segmentEvents(), this::findOrCreateLedger, this::notifyListeners);
         writer = new JournalBatchWriter(this::leadership, this::isPersonal, config.clock(), tuning.minWriteInterval());
+    }
+
+    /** Replaces the declarations that all read models give. */
+    public void useDomains(CityDomains declared) {
+        domains = declared;
     }
 
     private Optional<Ledger> findOrCreateLedger() {
@@ -173,7 +180,7 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
 
     /** Returns the unfiltered read model, including personal readings, for the twin's own components. */
     public TwinReadModel readModel() {
-        return new DefaultTwinReadModel(applier, sideLedgers, cipher, true, _ -> true);
+        return new DefaultTwinReadModel(applier, sideLedgers, cipher, true, _ -> true, () -> domains);
     }
 
     /**
@@ -205,7 +212,7 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
         if (applier.isBehind() && !actor.equals(Actor.TWIN)) {
             throw JournalApplier.notCurrent();
         }
-        return new DefaultTwinReadModel(applier, sideLedgers, cipher, false, readableCollections);
+        return new DefaultTwinReadModel(applier, sideLedgers, cipher, false, readableCollections, () -> domains);
     }
 
     @Override

@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
@@ -29,20 +32,23 @@ public final class ReadingQualityAssessor {
 
     private final Function<String, Optional<CityEntity>> entities;
     private final Function<String, Map<String, SensorReading>> reported;
+    private final Supplier<CityDomains> domains;
     private final Map<String, Map<String, SeriesQualityState>> seriesByDevice = new HashMap<>();
 
     /** Creates an assessor that resumes from the current readings. */
     public ReadingQualityAssessor(CityState city) {
         this.entities = city::entity;
         this.reported = city::reported;
+        this.domains = city::domains;
     }
 
-    /** Creates an assessor for a city without earlier readings. */
+    /** Creates an assessor for a city with the built-in domains and no earlier readings. */
     public ReadingQualityAssessor(Collection<CityEntity> city) {
         Map<String, CityEntity> byId = new HashMap<>();
         city.forEach(entity -> byId.put(entity.id(), entity));
         this.entities = id -> Optional.ofNullable(byId.get(id));
         this.reported = id -> Map.of();
+        this.domains = () -> CityDomains.BUILT_IN;
     }
 
     /**
@@ -71,11 +77,20 @@ public final class ReadingQualityAssessor {
     /** @param series null if the quality is already final */
     private record Candidate(SensorReading reading, CityEntity device, SeriesQualityState series) {}
 
-    private static Candidate record(SensorReading reading, CityEntity device, SeriesQualityState series) {
+    /** The ranges of the city's own terms hold for every type, and any other only for the types that declare it. */
+    private boolean isPossible(SensorReading reading, CityEntity device) {
+        CityDomains declared = domains.get();
+        boolean applies = CityVocabulary.READINGS.contains(reading.attribute())
+                || device != null
+                        && declared.reading(device.type(), reading.attribute()).isPresent();
+        return !applies || declared.attribute(reading.attribute()).orElseThrow().isPossible(reading.value());
+    }
+
+    private Candidate record(SensorReading reading, CityEntity device, SeriesQualityState series) {
         if (reading.quality().verdict() == ReadingQuality.Verdict.REJECT) {
             return new Candidate(reading, device, null);
         }
-        if (!ValueRanges.isPossible(reading.attribute(), reading.value())) {
+        if (!isPossible(reading, device)) {
             return new Candidate(withQuality(reading, ReadingQuality.IMPOSSIBLE), device, null);
         }
         if (series == null) {
@@ -118,7 +133,7 @@ public final class ReadingQualityAssessor {
                     : own.quality();
         }
         double min = Double.MAX_VALUE;
-        double max = 0;
+        double max = -Double.MAX_VALUE;
         for (SeriesQualityState other : neighbours) {
             min = Math.min(min, other.value());
             max = Math.max(max, other.value());
@@ -158,7 +173,12 @@ public final class ReadingQualityAssessor {
                 yield series(device, CityVocabulary.POWER).hasBeenActive()
                         && (energy.isFrozen() || Double.isNaN(energy.value()));
             }
-            default -> true;
+            default ->
+                !candidate
+                        .series()
+                        .profile()
+                        .idle()
+                        .equals(Optional.of(candidate.series().value()));
         };
     }
 
@@ -190,13 +210,19 @@ public final class ReadingQualityAssessor {
 
     /** Returns the series state, or null for an attribute without a quality profile. */
     private SeriesQualityState series(CityEntity device, String attribute) {
-        QualityProfile profile = QualityProfile.of(device.type(), attribute).orElse(null);
+        CityDomain.Quality profile = domains.get()
+                .reading(device.type(), attribute)
+                .flatMap(CityDomain.Reading::quality)
+                .orElse(null);
         if (profile == null) {
             return null;
         }
         return seriesByDevice
                 .computeIfAbsent(device.id(), id -> new HashMap<>(4))
-                .computeIfAbsent(attribute, name -> {
+                .compute(attribute, (name, known) -> {
+                    if (known != null && known.profile().equals(profile)) {
+                        return known;
+                    }
                     SeriesQualityState series = new SeriesQualityState(profile);
                     SensorReading last = reported.apply(device.id()).get(name);
                     if (last != null) {

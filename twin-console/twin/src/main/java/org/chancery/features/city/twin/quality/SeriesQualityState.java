@@ -1,6 +1,7 @@
 package org.chancery.features.city.twin.quality;
 
 import java.time.Duration;
+import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 
@@ -16,7 +17,7 @@ final class SeriesQualityState {
     /** Limits the weight of one reading after a long silence. */
     private static final long MAX_STEP_MILLIS = Duration.ofHours(1).toMillis();
 
-    private final QualityProfile profile;
+    private final CityDomain.Quality profile;
     private double value = Double.NaN;
     private long at;
     private long step;
@@ -26,7 +27,7 @@ final class SeriesQualityState {
     private double meanExcess;
     private ReadingQuality quality = ReadingQuality.TRUSTED;
 
-    SeriesQualityState(QualityProfile profile) {
+    SeriesQualityState(CityDomain.Quality profile) {
         this.profile = profile;
     }
 
@@ -35,7 +36,7 @@ final class SeriesQualityState {
         record(last.at().toEpochMilli(), number);
         quality = last.quality();
         if (quality == ReadingQuality.STUCK) {
-            equalSince -= profile.frozenAfter().toMillis();
+            equalSince -= stuckMillis();
             equalCount = MIN_EQUAL_VALUES;
         }
     }
@@ -57,13 +58,12 @@ final class SeriesQualityState {
     }
 
     boolean isFrozen() {
-        return equalCount >= MIN_EQUAL_VALUES
-                && at - equalSince >= profile.frozenAfter().toMillis();
+        return equalCount >= MIN_EQUAL_VALUES && at - equalSince >= stuckMillis();
     }
 
     /** Returns whether the value has been non-zero for at least the freeze duration. */
     boolean hasBeenActive() {
-        return value > 0 && at - idleAt >= profile.frozenAfter().toMillis();
+        return value > 0 && at - idleAt >= stuckMillis();
     }
 
     /**
@@ -73,15 +73,17 @@ final class SeriesQualityState {
      * @param nearest the nearest value within the neighbours' range
      * @return whether the series is drifting
      */
-    boolean updateDrift(QualityProfile.Drift drift, double nearest) {
+    boolean updateDrift(CityDomain.Tolerance drift, double nearest) {
         double excess = value - nearest;
-        double tolerance = drift.tolerance().at(nearest);
+        double tolerance = drift.at(nearest);
         boolean drifting = quality == ReadingQuality.DRIFTING;
         if (drifting && meanExcess == 0) {
             meanExcess = Math.copySign(tolerance, excess); // resumed
         }
         meanExcess += (excess - meanExcess)
-                * (1 - Math.exp(-(double) step / drift.timeConstant().toMillis()));
+                * (1
+                        - Math.exp(-(double) step
+                                / Duration.ofHours(profile.driftHours()).toMillis()));
         double limit = drifting ? DRIFT_END * tolerance : tolerance;
         return Math.min(meanExcess, excess) > limit || Math.max(meanExcess, excess) < -limit;
     }
@@ -90,7 +92,7 @@ final class SeriesQualityState {
         return !Double.isNaN(value) && Math.abs(time - at) <= millis;
     }
 
-    QualityProfile profile() {
+    CityDomain.Quality profile() {
         return profile;
     }
 
@@ -104,5 +106,9 @@ final class SeriesQualityState {
 
     void setQuality(ReadingQuality verdict) {
         quality = verdict;
+    }
+
+    private long stuckMillis() {
+        return Duration.ofMinutes(profile.stuckAfterMinutes()).toMillis();
     }
 }

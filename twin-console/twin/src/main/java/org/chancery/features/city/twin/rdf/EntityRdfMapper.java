@@ -2,7 +2,7 @@ package org.chancery.features.city.twin.rdf;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import org.apache.jena.datatypes.RDFDatatype;
 import org.apache.jena.datatypes.TypeMapper;
 import org.apache.jena.graph.Node;
@@ -11,6 +11,8 @@ import org.apache.jena.graph.Triple;
 import org.apache.jena.langtag.LangTags;
 import org.apache.jena.sparql.expr.NodeValue;
 import org.apache.jena.vocabulary.RDF;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.EntityAttribute;
@@ -23,36 +25,27 @@ final class EntityRdfMapper {
     private static final String GEOMETRY_SUFFIX = ":geometry";
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private static final Set<String> SENSORS = Set.of(
-            CityVocabulary.DETECTOR,
-            CityVocabulary.AIR_STATION,
-            CityVocabulary.METER,
-            CityVocabulary.BUS,
-            CityVocabulary.LAMP);
-    private static final Set<String> ACTUATORS = Set.of(
-            CityVocabulary.SIGNAL,
-            CityVocabulary.SIGN,
-            CityVocabulary.BUS_LINE,
-            CityVocabulary.LAMP,
-            CityVocabulary.POST);
-
     private final List<Triple> triples = new ArrayList<>();
     private final Node subject;
 
-    private EntityRdfMapper(CityEntity entity) {
+    private EntityRdfMapper(CityEntity entity, CityDomains domains) {
         subject = NodeFactory.createURI(entity.id());
         add(RDF.Nodes.type, RdfVocabulary.term(entity.type()));
-        if (SENSORS.contains(entity.type())) {
+        Optional<CityDomain.Type> device =
+                domains.type(entity.type()).filter(type -> type.isFrom(CityDomain.Source.DEVICE));
+        if (device.stream()
+                .flatMap(type -> type.attributes().values().stream())
+                .anyMatch(reading -> reading.setBy().isEmpty())) {
             add(RDF.Nodes.type, RdfVocabulary.sosa("Sensor"));
         }
-        if (ACTUATORS.contains(entity.type())) {
+        if (device.filter(CityDomain.Type::acceptsCommands).isPresent()) {
             add(RDF.Nodes.type, RdfVocabulary.sosa("Actuator"));
         }
         entity.attributes().forEach(this::addAttribute);
     }
 
-    static List<Triple> toTriples(CityEntity entity) {
-        return new EntityRdfMapper(entity).triples;
+    static List<Triple> toTriples(CityEntity entity, CityDomains domains) {
+        return new EntityRdfMapper(entity, domains).triples;
     }
 
     static Node geometryNode(String id) {

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.jena.graph.GraphMemFactory;
 import org.apache.jena.graph.Node;
 import org.apache.jena.graph.NodeFactory;
@@ -28,6 +29,7 @@ import org.apache.jena.sparql.core.DatasetGraphMapLink;
 import org.apache.jena.sparql.exec.QueryExec;
 import org.apache.jena.sys.JenaSystem;
 import org.chancery.engine.api.concurrent.DaemonThreads;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.KnowledgeGraph;
@@ -101,7 +103,12 @@ public final class JenaKnowledgeGraph implements KnowledgeGraph, AutoCloseable {
                 stale.remove(id); // removed first, so that a concurrent change marks it again
                 triples.remove(NodeFactory.createURI(id), Node.ANY, Node.ANY);
                 triples.remove(EntityRdfMapper.geometryNode(id), Node.ANY, Node.ANY);
-                readModel.now().entity(id).map(EntityRdfMapper::toTriples).ifPresent(all -> all.forEach(triples::add));
+                readModel
+                        .now()
+                        .entity(id)
+                        .map(entity -> EntityRdfMapper.toTriples(
+                                entity, readModel.now().domains()))
+                        .ifPresent(all -> all.forEach(triples::add));
             }
         });
     }
@@ -146,9 +153,11 @@ public final class JenaKnowledgeGraph implements KnowledgeGraph, AutoCloseable {
             return List.of("An id must not end in :geometry, and rdf:type cannot be an attribute.");
         }
         var entityGraph = GraphMemFactory.createDefaultGraph();
-        EntityRdfMapper.toTriples(entity).forEach(entityGraph::add);
-        return ShaclValidator.get().validate(SHAPES, entityGraph).getEntries().stream()
-                .map(ReportEntry::message)
+        CityDomains domains = readModel.now().domains();
+        EntityRdfMapper.toTriples(entity, domains).forEach(entityGraph::add);
+        Stream<String> violations = ShaclValidator.get().validate(SHAPES, entityGraph).getEntries().stream()
+                .map(ReportEntry::message);
+        return Stream.concat(violations, domains.findViolations(entity))
                 .distinct()
                 .sorted()
                 .toList();

@@ -13,7 +13,7 @@ import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 
 /**
- * The twin's job handlers for the services {@code ctt}, {@code cte} and {@code iot} (ADR 0053). Handlers only measure
+ * The twin's job handlers for the built-in services and for declared domains (ADR 0053). Handlers only measure
  * and act. Decisions belong in the models, where witnesses can check them.
  */
 public record CityJobHandlers(
@@ -40,6 +40,8 @@ public record CityJobHandlers(
         CorridorTrafficHandler traffic = new CorridorTrafficHandler(readModel, locks, issuer, plans, clock);
         AirQualityHandler air = new AirQualityHandler(readModel, locks, issuer, clock);
         EquipmentInspectionHandler equipment = new EquipmentInspectionHandler(readModel, locks, services, clock);
+        DeclaredDeviceHandler devices =
+                new DeclaredDeviceHandler(readModel, locks, issuer, services.cityCases(), clock);
         return List.of(
                 new NamedHandler("twin-corridor", traffic::read),
                 new NamedHandler("twin-what-if", plans::compare),
@@ -51,6 +53,9 @@ public record CityJobHandlers(
                 new NamedHandler("twin-air-effect", air::measureEffect),
                 new NamedHandler("twin-inspection", equipment::openInspections),
                 new NamedHandler("twin-device", equipment::read),
-                new NamedHandler("twin-device-check", equipment::check));
+                new NamedHandler("twin-device-check", equipment::check),
+                new NamedHandler("twin-readings", devices::read),
+                new NamedHandler("twin-command", devices::command),
+                new NamedHandler("twin-report", new PublicReportHandler(journal, readModel, clock)::count));
     }
 }

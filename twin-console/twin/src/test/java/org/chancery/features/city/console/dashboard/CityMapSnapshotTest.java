@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinFixture;
+import org.chancery.processes.ShippedPacks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -134,12 +136,47 @@ class CityMapSnapshotTest {
                 new SensorReading(meters.get(1).id(), CityVocabulary.POWER, NOW, 99.0, 1, ReadingQuality.STUCK));
         CityMapSnapshot.Totals totals = snapshot(NOW).totals();
 
-        assertThat(snapshot(NOW).inLayer(MapLayer.AIR))
+        assertThat(snapshot(NOW).inLayer("air"))
                 .map(MapFeature::grade)
                 .containsExactly(ConditionGrade.HIGHEST, ConditionGrade.HIGHEST);
-        assertThat(totals.air().map(MapFeature::id)).contains(district.id());
-        assertThat(totals.power()).hasValue(12);
+        assertThat(figure("air").map(value -> value.highest().id())).contains(district.id());
+        assertThat(figure("power").orElseThrow().value()).isEqualTo(12);
         assertThat(List.of(totals.devices(), totals.silent(), totals.suspect())).containsExactly(4L, 1L, 1L);
+    }
+
+    @Test
+    void observationIsOnItsLayerAndInItsFigureUntilItIsStale() {
+        CityEntity observed = CityEntity.of("AirQualityObserved", "o");
+        twin.describe(List.of(observed));
+        twin.append(new SensorReading(observed.id(), CityVocabulary.AQI, NOW, 350.0, 1, ReadingQuality.TRUSTED));
+
+        assertThat(snapshot(NOW).inLayer("air")).map(MapFeature::grade).containsExactly(ConditionGrade.HIGHEST);
+        assertThat(figure("air").orElseThrow().value()).isEqualTo(350);
+        assertThat(grade(observed, NOW.plus(Duration.ofMinutes(181)))).isEqualTo(ConditionGrade.SILENT);
+    }
+
+    @Test
+    void declaredPlaceShowsItsDeepestGaugeAndItsRecentReports() {
+        twin.useDomains(ShippedPacks.files("street-flooding"));
+        CityEntity underpass =
+                CityEntity.of("Underpass", "u").withLocation(GEOMETRY.createPoint(new Coordinate(113, 28)));
+        List<CityEntity> observers = Stream.of(
+                        device("WaterGauge", "high"), device("WaterGauge", "low"), CityEntity.of("FloodReports", "u"))
+                .map(observer -> observer.withLinks(CityVocabulary.OBSERVES, List.of(underpass.id())))
+                .toList();
+        assertThat(snapshot(NOW).offeredLayers()).contains("flooding").doesNotContain("flood-reports", "noise");
+        twin.describe(Stream.concat(Stream.of(underpass), observers.stream()).toList());
+        twin.append(
+                new SensorReading(observers.get(0).id(), "waterDepth", NOW, 0.0, 1, ReadingQuality.TRUSTED),
+                new SensorReading(observers.get(1).id(), "waterDepth", NOW, 40.0, 1, ReadingQuality.TRUSTED),
+                new SensorReading(observers.get(2).id(), "floodReports", NOW, 2.0, 1, ReadingQuality.TRUSTED));
+
+        assertThat(grade(underpass, NOW)).isEqualTo(ConditionGrade.HIGHEST);
+        assertThat(figure("deepest").orElseThrow().value()).isEqualTo(40);
+        assertThat(snapshot(NOW).layerData(List.of("flood-reports", "flooding")).grades())
+                .isEqualTo("1303");
+        assertThat(snapshot(NOW.plus(Duration.ofMinutes(31))).inLayer("flood-reports"))
+                .isEmpty();
     }
 
     @Test
@@ -156,15 +193,15 @@ class CityMapSnapshotTest {
                 .mapToObj(i -> device(CityVocabulary.METER, "" + i))
                 .toList();
         twin.describe(meters);
-        CityMapSnapshot.LayerData first = snapshot(NOW).layerData(MapLayer.ENERGY);
+        CityMapSnapshot.LayerData first = snapshot(NOW).layerData("energy");
         assertThat(snapshots.gradeChanges(first, "")).isEmpty();
 
         twin.append(new SensorReading(meters.get(42).id(), CityVocabulary.POWER, NOW, 20.0, 1, ReadingQuality.TRUSTED));
-        assertThat(snapshots.gradeChanges(snapshot(NOW).layerData(MapLayer.ENERGY), first.tag()))
+        assertThat(snapshots.gradeChanges(snapshot(NOW).layerData("energy"), first.tag()))
                 .contains(Map.of(42, "2"));
 
         twin.describe(List.of(meters.getFirst().withLocation(GEOMETRY.createPoint(new Coordinate(113.5, 28)))));
-        assertThat(snapshots.gradeChanges(snapshot(NOW).layerData(MapLayer.ENERGY), first.tag()))
+        assertThat(snapshots.gradeChanges(snapshot(NOW).layerData("energy"), first.tag()))
                 .isEmpty();
     }
 
@@ -320,5 +357,9 @@ class CityMapSnapshotTest {
 
     private ConditionGrade grade(CityEntity entity, Instant moment) {
         return snapshot(moment).feature(entity.id()).orElseThrow().grade();
+    }
+
+    private Optional<CityMapSnapshot.FigureValue> figure(String key) {
+        return snapshot(NOW).figure(snapshot(NOW).domains().all().figures().get(key));
     }
 }

@@ -30,6 +30,7 @@ import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.AlertEvidence;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.IngestFault;
@@ -68,6 +69,8 @@ class AlertRuleEngineTest {
               </process>
             </definitions>""";
 
+    private static final List<AlertCaseType> SERVICES = AlertCaseType.of(CityDomains.BUILT_IN);
+
     private static Engine engine;
     private static AlertService alerts;
     private static TwinFixture twin;
@@ -76,7 +79,7 @@ class AlertRuleEngineTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        List<ServiceBundle> services = Stream.of(AlertCaseType.values())
+        List<ServiceBundle> services = SERVICES.stream()
                 .map(it -> new ServiceBundle(it.key(), files(it, AlertTablesFixture.file(it.decision())), Map.of()))
                 .toList();
         EngineConfig.Database database = new EngineConfig.Database.H2(directory.resolve("engine"));
@@ -96,6 +99,17 @@ class AlertRuleEngineTest {
         for (AutoCloseable part : List.of(ruleEngine, graph, twin, engine)) {
             part.close();
         }
+    }
+
+    @Test
+    void alertOfARuleThatNoDomainDeclaresAnyMoreIsCleared() throws InterruptedException {
+        String subject = detector("withdrawn-rule");
+        String id = alerts.raise(
+                TWIN,
+                new AlertService.Breach(
+                        "withdrawn", subject, List.of(subject), 2, 1, 1, Sha256.base64Url("evidence"), "ctt", subject));
+
+        awaitValue(() -> alerts.get(TWIN, id).state(), AlertService.State.CLEARED::equals);
     }
 
     @Test
@@ -221,7 +235,7 @@ class AlertRuleEngineTest {
                 (self, method, arguments) -> method.getName().equals("subscribe") ? (AutoCloseable) () -> {} : false);
         try (AlertRuleEngine early =
                 new AlertRuleEngine(new TwinConfig(Path.of(""), clock), standby, following, twin.readModel(), graph)) {
-            awaitValue(calls::get, times -> times > AlertCaseType.values().length);
+            awaitValue(calls::get, times -> times > SERVICES.size());
             assertThat(early.tableErrors()).isEmpty();
 
             clock.set(clock.instant().plus(Duration.ofMinutes(3)));
@@ -300,7 +314,7 @@ class AlertRuleEngineTest {
     }
 
     private static void deploy(String table) {
-        engine.models().deploy(ANALYST, "cte", files(AlertCaseType.CTE, table));
+        engine.models().deploy(ANALYST, "cte", files(new AlertCaseType("cte", List.of(), List.of()), table));
     }
 
     private static Map<String, byte[]> files(AlertCaseType service, String table) {

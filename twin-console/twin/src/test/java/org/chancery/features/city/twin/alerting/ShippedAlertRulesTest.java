@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.IngestFault;
@@ -157,11 +158,13 @@ class ShippedAlertRulesTest {
     @Test
     void everyRuleHasWordsInBothLanguages() {
         for (Locale locale : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
-            assertThat(ResourceBundle.getBundle("org.chancery.features.city.messages", locale)
-                            .keySet())
-                    .containsAll(Stream.of(AlertRule.values())
-                            .map(rule -> "alert.rule." + rule.code())
-                            .toList());
+            ResourceBundle bundle = ResourceBundle.getBundle("org.chancery.features.city.messages", locale);
+            assertThat(AlertCaseType.of(CityDomains.BUILT_IN))
+                    .flatMap(AlertCaseType::rules)
+                    .map(rule -> "alert.rule." + rule.code())
+                    .hasSize(12)
+                    .allMatch(key -> bundle.containsKey(key)
+                            || CityDomains.BUILT_IN.findText(key, locale).isPresent());
         }
     }
 

@@ -1,0 +1,87 @@
+package org.chancery.features.city.twin.alerting;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.model.DecisionResult;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.spi.expression.CompiledDecision;
+import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
+
+/** Loads a pack's rule tables as the twin would, so that a table which raises no alerts is not released. */
+public final class AlertRuleChecker {
+
+    private AlertRuleChecker() {}
+
+    /** Returns the codes of the rules about a device itself, which no domain can declare. */
+    public static Stream<String> deviceRuleCodes() {
+        return AlertRule.DEVICE_RULES.stream().map(AlertRule::code);
+    }
+
+    /** Returns whether the service's table holds those rules, and so no others. */
+    public static boolean isDeviceService(String service) {
+        return service.equals(AlertRule.INSPECTION);
+    }
+
+    /** @param domains the built-in ones and the pack's, which must be valid */
+    public static List<Finding> checkTables(ModelFiles pack, CityDomains domains) {
+        List<Finding> findings = new ArrayList<>();
+        pack.filterBySuffix(CityDomain.SUFFIX)
+                .forEach((file, text) -> CityDomain.parse(text)
+                        .orElseThrow()
+                        .alerts()
+                        .forEach((code, alert) -> {
+                            AlertCaseType service = AlertCaseType.of(domains).stream()
+                                    .filter(one -> one.key().equals(alert.service()))
+                                    .findFirst()
+                                    .orElseThrow();
+                            String path = "domain.alerts." + code;
+                            try {
+                                CompiledDecision table = findTable(pack, service.decision());
+                                AlertRuleTables.Table loaded = AlertRuleTables.load(
+                                                (_, inputs) -> evaluate(table, inputs), service, 1)
+                                        .orElseThrow();
+                                alert.types().stream()
+                                        .filter(type -> loaded.rows().get(type).stream()
+                                                .noneMatch(
+                                                        row -> row.rule().code().equals(code)))
+                                        .forEach(type -> findings.add(new Finding(
+                                                file,
+                                                path,
+                                                "domain.no-row",
+                                                Map.of("name", service.decision(), "rule", code, "type", type))));
+                            } catch (IllegalArgumentException | EngineException unusable) {
+                                findings.add(new Finding(
+                                        file,
+                                        path,
+                                        "domain.table",
+                                        Map.of(
+                                                "name",
+                                                service.decision(),
+                                                "reason",
+                                                String.valueOf(unusable.getMessage()))));
+                            }
+                        }));
+        return findings;
+    }
+
+    private static CompiledDecision findTable(ModelFiles pack, String decision) {
+        return pack.filterBySuffix(".dmn").values().stream()
+                .flatMap(file -> Stream.ofNullable(CompiledDecision.parseAll(file.getBytes(StandardCharsets.UTF_8))
+                        .get(decision)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("the pack has no decision with this id"));
+    }
+
+    private static DecisionResult evaluate(CompiledDecision table, Map<String, Object> inputs) {
+        CompiledDecision.Result result = table.evaluate(inputs::get, ZoneOffset.UTC, Instant.EPOCH);
+        return new DecisionResult(1, "", result.rules(), result.rows());
+    }
+}
