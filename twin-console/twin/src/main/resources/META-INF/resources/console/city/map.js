@@ -162,6 +162,7 @@ export class CityMap {
       this.map.removeFeatureState({ source: 'layer' });
       this.map.getSource('layer').setData(shapes);
       before.grades = [];
+      if (base.outline.length === 0 && !this.moved) this.#frame(false);
     }
     grades.forEach((grade, id) => {
       // households are numerous and look alike; their states would be copied to every new tile
@@ -243,8 +244,10 @@ export class CityMap {
     this.#fit(this.#city(), true);
   }
 
+  /** A city without a base map is as large as its layer. */
   #city() {
-    return this.#shown.base?.outline ?? [];
+    const { base, shapes } = this.#shown;
+    return (base?.outline.length ? base : shapes)?.outline ?? [];
   }
 
   #frame(animate) {

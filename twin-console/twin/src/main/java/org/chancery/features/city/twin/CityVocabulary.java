@@ -211,25 +211,6 @@ public final class CityVocabulary {
     /** One of normal, blue, yellow, orange, red. */
     public static final String REGIME = "regime";
 
-    /** The reported attributes that are terms of the published JSON-LD context. A new one would rename stored data. */
-    public static final Set<String> READINGS = Set.of(
-            OCCUPANCY,
-            SPEED,
-            QUEUE,
-            FLOW,
-            TRAVEL_TIME,
-            LONGITUDE,
-            LATITUDE,
-            AQI,
-            PM25,
-            ENERGY,
-            POWER,
-            PROGRAMME,
-            MESSAGE,
-            SERVICE,
-            SWITCH,
-            REGIME);
-
     private CityVocabulary() {}
 
     /** Builds an NGSI-LD id such as {@code urn:ngsi-ld:Road:A0B0}. */

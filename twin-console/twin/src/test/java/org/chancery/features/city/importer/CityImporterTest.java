@@ -256,18 +256,22 @@ class CityImporterTest {
     }
 
     @Test
-void cityWithoutBoundariesGetsOneDistrictWithItsFirstStation() {
-preview("houses.geojson", collection("Building", "Polygon", "[[[13,52],[13.1,52],[13,52.1],[13,52]]]")).apply(QUIET);
+    void cityWithoutBoundariesGetsOneDistrictWithItsFirstStation() {
+        preview("houses.geojson", collection("Building", "Polygon", "[[[13,52],[13.1,52],[13,52.1],[13,52]]]"))
+                .apply(QUIET);
 
-CityImporter stations = preview("air.csv", "type,id,longitude,latitude\nAirStation,near,13.05,52.05\nAirStation,far,14,52\n");
-assertThat(state().ofType("District")).as("a preview writes nothing").isEmpty();
-stations.apply(QUIET);
+        CityImporter stations =
+                preview("air.csv", "type,id,longitude,latitude\nAirStation,near,13.05,52.05\nAirStation,far,14,52\n");
+        assertThat(state().ofType("District")).as("a preview writes nothing").isEmpty();
+        stations.apply(QUIET);
 
-assertThat(entity("AirStation:near").links("district")).containsExactly(entity("District:whole-city").id());
-assertThat(problems(stations)).containsExactly("3 rejected: district must point to one District.");
-}
+        assertThat(entity("AirStation:near").links("district"))
+                .containsExactly(entity("District:whole-city").id());
+        assertThat(problems(stations)).containsExactly("3 rejected: district must point to one District.");
+    }
 
-@Test void geoJsonRowsAreCheckedOneByOneAndLinkedToTheirDistrict() {
+    @Test
+    void geoJsonRowsAreCheckedOneByOneAndLinkedToTheirDistrict() {
         preview("districts.geojson", collection("District", "Polygon", "[[[12,51],[15,51],[12,55],[12,51]]]"))
                 .apply(QUIET);
 

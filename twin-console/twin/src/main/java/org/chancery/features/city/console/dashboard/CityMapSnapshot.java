@@ -225,7 +225,9 @@ final class CityMapSnapshot {
         StringBuilder grades = new StringBuilder();
         for (MapFeature feature : visible) {
             Geometry geometry = feature.place().orElseThrow(); // its hashCode covers only the bounding box
-            hash = hash * 1_000_003 + Objects.hash(feature.entity(), geometry, geometry.getLength());
+            // An observed entity changes with every reading, which must not make browsers load the shapes again.
+Object description = domains.isFrom(feature.type(), CityDomain.Source.NGSI_LD) ? Arrays.asList(feature.id(), feature.entity().attributes().get(CityVocabulary.NAME), feature.entity().isPersonal()) : feature.entity();
+hash = hash * 1_000_003 + Objects.hash(description, geometry, geometry.getLength());
             grades.append(feature.grade().ordinal());
         }
         String revision = Long.toHexString(hash);

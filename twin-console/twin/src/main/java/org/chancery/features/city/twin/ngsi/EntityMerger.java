@@ -21,12 +21,13 @@ import org.locationtech.jts.geom.Geometry;
 final class EntityMerger {
 
     /** The district of a city that has none of its own. */
-private static final CityEntity WHOLE_CITY = CityEntity.of(CityVocabulary.DISTRICT, "whole-city").withName("全市", "Whole city");
+    private static final CityEntity WHOLE_CITY =
+            CityEntity.of(CityVocabulary.DISTRICT, "whole-city").withName("全市", "Whole city");
 
-/** About a kilometre, for devices at the edge of the map. */
-private static final double MARGIN_DEGREES = 0.01;
+    /** About a kilometre, for devices at the edge of the map. */
+    private static final double MARGIN_DEGREES = 0.01;
 
-private final NgsiExchange exchange;
+    private final NgsiExchange exchange;
     private final EntityChangeSet changes;
     private final CityState city;
 
@@ -80,28 +81,35 @@ private final NgsiExchange exchange;
     }
 
     private CityEntity linkToDistrict(CityEntity entity) {
-if (districts.isEmpty() && !entity.attributes().containsKey(CityVocabulary.IN_DISTRICT) && city.domains().type(entity.type()).filter(type -> type.requires().contains(CityVocabulary.IN_DISTRICT)).isPresent()) {
-entity.location().ifPresent(this::createWholeCity);
-}
+        if (districts.isEmpty()
+                && !entity.attributes().containsKey(CityVocabulary.IN_DISTRICT)
+                && city.domains()
+                        .type(entity.type())
+                        .filter(type -> type.requires().contains(CityVocabulary.IN_DISTRICT))
+                        .isPresent()) {
+            entity.location().ifPresent(this::createWholeCity);
+        }
         return entity.attributes().containsKey(CityVocabulary.IN_DISTRICT)
                 ? entity
                 : entity.withLinks(CityVocabulary.IN_DISTRICT, findDistrict(entity));
     }
 
     /** Many extracts have no boundaries. Creates a district around the roads and buildings, if the device is there. */
-private void createWholeCity(Geometry device) {
-Envelope extent = new Envelope();
-Stream.of(CityVocabulary.ROAD, CityVocabulary.BUILDING).flatMap(type -> city.ofType(type).stream()).flatMap(entity -> entity.location().stream())
-.forEach(place -> extent.expandToInclude(place.getEnvelopeInternal()));
-extent.expandBy(MARGIN_DEGREES);
-if (extent.contains(device.getEnvelopeInternal())) {
-CityEntity district = WHOLE_CITY.withLocation(device.getFactory().toGeometry(extent));
-changes.create(district);
-districts.put(district.id(), district);
-}
-}
+    private void createWholeCity(Geometry device) {
+        Envelope extent = new Envelope();
+        Stream.of(CityVocabulary.ROAD, CityVocabulary.BUILDING)
+                .flatMap(type -> city.ofType(type).stream())
+                .flatMap(entity -> entity.location().stream())
+                .forEach(place -> extent.expandToInclude(place.getEnvelopeInternal()));
+        extent.expandBy(MARGIN_DEGREES);
+        if (extent.contains(device.getEnvelopeInternal())) {
+            CityEntity district = WHOLE_CITY.withLocation(device.getFactory().toGeometry(extent));
+            changes.create(district);
+            districts.put(district.id(), district);
+        }
+    }
 
-/** Returns the id of the district in which the entity lies, if any. */
+    /** Returns the id of the district in which the entity lies, if any. */
     private List<String> findDistrict(CityEntity entity) {
         if (entity.type().equals(CityVocabulary.DISTRICT) || entity.location().isEmpty()) {
             return List.of();
@@ -112,7 +120,7 @@ districts.put(district.id(), district);
                         .filter(area -> SimplePointInAreaLocator.isContained(centre, area))
                         .isPresent())
                 .sorted(Comparator.comparing(district -> district.id().equals(WHOLE_CITY.id())))
-.limit(1)
+                .limit(1)
                 .map(CityEntity::id)
                 .toList();
     }

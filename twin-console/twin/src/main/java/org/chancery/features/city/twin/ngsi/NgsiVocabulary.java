@@ -47,7 +47,26 @@ public final class NgsiVocabulary {
             CityVocabulary.PARK,
             CityVocabulary.RAILWAY);
 
-    private static final List<String> CONTROLLABLE = List.of(
+    /** The reported attributes that are terms of the published JSON-LD context. A new one would rename stored data. */
+    public static final Set<String> READINGS = Set.of(
+            CityVocabulary.OCCUPANCY,
+            CityVocabulary.SPEED,
+            CityVocabulary.QUEUE,
+            CityVocabulary.FLOW,
+            CityVocabulary.TRAVEL_TIME,
+            CityVocabulary.LONGITUDE,
+            CityVocabulary.LATITUDE,
+            CityVocabulary.AQI,
+            CityVocabulary.PM25,
+            CityVocabulary.ENERGY,
+            CityVocabulary.POWER,
+            CityVocabulary.PROGRAMME,
+            CityVocabulary.MESSAGE,
+            CityVocabulary.SERVICE,
+            CityVocabulary.SWITCH,
+            CityVocabulary.REGIME);
+
+private static final List<String> CONTROLLABLE = List.of(
             CityVocabulary.PROGRAMME,
             CityVocabulary.MESSAGE,
             CityVocabulary.SERVICE,
@@ -56,7 +75,7 @@ public final class NgsiVocabulary {
 
     /** The attributes of city entities that only devices and cases may set. */
     static final Set<String> DYNAMIC_ATTRIBUTES = Set.copyOf(
-            Stream.of(CityVocabulary.READINGS.stream(), CONTROLLABLE.stream().map(NgsiVocabulary::desiredName))
+            Stream.of(READINGS.stream(), CONTROLLABLE.stream().map(NgsiVocabulary::desiredName))
                     .flatMap(names -> names)
                     .toList());
 

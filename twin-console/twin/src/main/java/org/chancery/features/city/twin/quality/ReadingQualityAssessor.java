@@ -80,7 +80,7 @@ public final class ReadingQualityAssessor {
     /** The ranges of the city's own terms hold for every type, and any other only for the types that declare it. */
     private boolean isPossible(SensorReading reading, CityEntity device) {
         CityDomains declared = domains.get();
-        boolean applies = CityVocabulary.READINGS.contains(reading.attribute())
+        boolean applies = NgsiVocabulary.READINGS.contains(reading.attribute())
                 || device != null
                         && declared.reading(device.type(), reading.attribute()).isPresent();
         return !applies || declared.attribute(reading.attribute()).orElseThrow().isPossible(reading.value());
