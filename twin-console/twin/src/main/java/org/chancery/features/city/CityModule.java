@@ -28,7 +28,6 @@ import org.chancery.features.city.engine.cases.DefaultCityCaseService;
 import org.chancery.features.city.engine.device.DefaultDeviceService;
 import org.chancery.features.city.engine.household.DefaultHouseholdService;
 import org.chancery.features.city.twin.CityDomain;
-import org.chancery.features.city.twin.domain.DomainValidator;
 
 /** Provides the services that the city twin uses: devices, households and the cases that it opens. */
 public final class CityModule implements ServiceExtension, DeploymentExtension, ScenarioExtension, AlertSource {

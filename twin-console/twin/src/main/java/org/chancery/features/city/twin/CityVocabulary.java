@@ -2,7 +2,6 @@ package org.chancery.features.city.twin;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
 
 /** The entity types and attribute names that code refers to. {@link CityDomains} declares them and all others. */
 public final class CityVocabulary {
@@ -231,3 +230,4 @@ public final class CityVocabulary {
                 .replace('%', '~');
     }
 }
+

@@ -2,6 +2,7 @@ package org.chancery.features.city.console.dashboard;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -226,8 +227,13 @@ final class CityMapSnapshot {
         for (MapFeature feature : visible) {
             Geometry geometry = feature.place().orElseThrow(); // its hashCode covers only the bounding box
             // An observed entity changes with every reading, which must not make browsers load the shapes again.
-Object description = domains.isFrom(feature.type(), CityDomain.Source.NGSI_LD) ? Arrays.asList(feature.id(), feature.entity().attributes().get(CityVocabulary.NAME), feature.entity().isPersonal()) : feature.entity();
-hash = hash * 1_000_003 + Objects.hash(description, geometry, geometry.getLength());
+            Object description = domains.isFrom(feature.type(), CityDomain.Source.NGSI_LD)
+                    ? Arrays.asList(
+                            feature.id(),
+                            feature.entity().attributes().get(CityVocabulary.NAME),
+                            feature.entity().isPersonal())
+                    : feature.entity();
+            hash = hash * 1_000_003 + Objects.hash(description, geometry, geometry.getLength());
             grades.append(feature.grade().ordinal());
         }
         String revision = Long.toHexString(hash);
@@ -253,3 +259,4 @@ hash = hash * 1_000_003 + Objects.hash(description, geometry, geometry.getLength
                         .max(Instant::compareTo));
     }
 }
+

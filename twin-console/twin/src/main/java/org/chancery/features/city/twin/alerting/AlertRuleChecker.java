@@ -1,17 +1,14 @@
 package org.chancery.features.city.twin.alerting;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.model.DecisionResult;
 import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.spi.expression.CompiledDecision;
 import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.CityDomains;
 
@@ -30,8 +27,12 @@ public final class AlertRuleChecker {
         return service.equals(AlertRule.INSPECTION);
     }
 
-    /** @param domains the built-in ones and the pack's, which must be valid */
-    public static List<Finding> checkTables(ModelFiles pack, CityDomains domains) {
+    /**
+     * @param domains the built-in ones and the pack's, which must be valid
+     * @param decide evaluates one of the pack's decisions as version 1
+     */
+    public static List<Finding> checkTables(
+            ModelFiles pack, CityDomains domains, BiFunction<String, Map<String, Object>, DecisionResult> decide) {
         List<Finding> findings = new ArrayList<>();
         pack.filterBySuffix(CityDomain.SUFFIX)
                 .forEach((file, text) -> CityDomain.parse(text)
@@ -44,10 +45,9 @@ public final class AlertRuleChecker {
                                     .orElseThrow();
                             String path = "domain.alerts." + code;
                             try {
-                                CompiledDecision table = findTable(pack, service.decision());
-                                AlertRuleTables.Table loaded = AlertRuleTables.load(
-                                                (_, inputs) -> evaluate(table, inputs), service, 1)
-                                        .orElseThrow();
+
+                                AlertRuleTables.Table loaded =
+                                        AlertRuleTables.load(decide, service, 1).orElseThrow();
                                 alert.types().stream()
                                         .filter(type -> loaded.rows().get(type).stream()
                                                 .noneMatch(
@@ -70,18 +70,5 @@ public final class AlertRuleChecker {
                             }
                         }));
         return findings;
-    }
-
-    private static CompiledDecision findTable(ModelFiles pack, String decision) {
-        return pack.filterBySuffix(".dmn").values().stream()
-                .flatMap(file -> Stream.ofNullable(CompiledDecision.parseAll(file.getBytes(StandardCharsets.UTF_8))
-                        .get(decision)))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the pack has no decision with this id"));
-    }
-
-    private static DecisionResult evaluate(CompiledDecision table, Map<String, Object> inputs) {
-        CompiledDecision.Result result = table.evaluate(inputs::get, ZoneOffset.UTC, Instant.EPOCH);
-        return new DecisionResult(1, "", result.rules(), result.rows());
     }
 }

@@ -66,7 +66,7 @@ public final class NgsiVocabulary {
             CityVocabulary.SWITCH,
             CityVocabulary.REGIME);
 
-private static final List<String> CONTROLLABLE = List.of(
+    private static final List<String> CONTROLLABLE = List.of(
             CityVocabulary.PROGRAMME,
             CityVocabulary.MESSAGE,
             CityVocabulary.SERVICE,
@@ -74,8 +74,8 @@ private static final List<String> CONTROLLABLE = List.of(
             CityVocabulary.REGIME);
 
     /** The attributes of city entities that only devices and cases may set. */
-    static final Set<String> DYNAMIC_ATTRIBUTES = Set.copyOf(
-            Stream.of(READINGS.stream(), CONTROLLABLE.stream().map(NgsiVocabulary::desiredName))
+    static final Set<String> DYNAMIC_ATTRIBUTES =
+            Set.copyOf(Stream.of(READINGS.stream(), CONTROLLABLE.stream().map(NgsiVocabulary::desiredName))
                     .flatMap(names -> names)
                     .toList());
 

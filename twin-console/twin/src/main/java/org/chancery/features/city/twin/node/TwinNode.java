@@ -25,7 +25,6 @@ import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.alerting.AlertRuleEngine;
-import org.chancery.features.city.twin.domain.DomainLoader;
 import org.chancery.features.city.twin.ingest.GatewayMapping;
 import org.chancery.features.city.twin.ingest.IngestPipeline;
 import org.chancery.features.city.twin.ngsi.NgsiContextBroker;

@@ -18,6 +18,7 @@ import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
+import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 
 /**
  * Assigns a {@link ReadingQuality} to each reading. A value is corroborated if it lies between its
@@ -244,3 +245,4 @@ public final class ReadingQualityAssessor {
                         quality);
     }
 }
+

@@ -146,15 +146,16 @@ class CityMapSnapshotTest {
 
     @Test
     void observationIsOnItsLayerAndInItsFigureUntilItIsStale() {
-        CityEntity observed = CityEntity.of("AirQualityObserved", "o").withLocation(GEOMETRY.createPoint(new Coordinate(113, 28)));
-twin.describe(List.of(observed));
-String shapes = snapshot(NOW).layerData("air").revision();
-twin.describe(List.of(observed.withProperty(CityVocabulary.PM25, 300)));
+        CityEntity observed =
+                CityEntity.of("AirQualityObserved", "o").withLocation(GEOMETRY.createPoint(new Coordinate(113, 28)));
+        twin.describe(List.of(observed));
+        String shapes = snapshot(NOW).layerData("air").revision();
+        twin.describe(List.of(observed.withProperty(CityVocabulary.PM25, 300)));
         twin.append(new SensorReading(observed.id(), CityVocabulary.AQI, NOW, 350.0, 1, ReadingQuality.TRUSTED));
 
         assertThat(snapshot(NOW).inLayer("air")).map(MapFeature::grade).containsExactly(ConditionGrade.HIGHEST);
         assertThat(figure("air").orElseThrow().value()).isEqualTo(350);
-assertThat(snapshot(NOW).layerData("air").revision()).isEqualTo(shapes);
+        assertThat(snapshot(NOW).layerData("air").revision()).isEqualTo(shapes);
         assertThat(grade(observed, NOW.plus(Duration.ofMinutes(181)))).isEqualTo(ConditionGrade.SILENT);
     }
 

@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.domain;
+package org.chancery.features.city.twin.node;
 
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Follows the domains of the deployed packs, on every node. While the engine is unavailable, the last ones stay. */
-public final class DomainLoader implements AutoCloseable {
+final class DomainLoader implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DomainLoader.class);
     private static final int POLL_SECONDS = 2;
@@ -27,7 +27,7 @@ public final class DomainLoader implements AutoCloseable {
     private String lastError = "";
 
     /** Loads once before it returns, so that the first readings are already checked. */
-    public DomainLoader(Supplier<List<ModelFiles>> deployed, Consumer<CityDomains> listener) {
+    DomainLoader(Supplier<List<ModelFiles>> deployed, Consumer<CityDomains> listener) {
         this.deployed = deployed;
         this.listener = listener;
         load();

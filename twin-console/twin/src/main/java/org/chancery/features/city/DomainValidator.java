@@ -1,5 +1,8 @@
-package org.chancery.features.city.twin.domain;
+package org.chancery.features.city;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,8 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.model.DecisionResult;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.PackManifest;
+import org.chancery.engine.spi.expression.CompiledDecision;
 import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.CityDomains;
@@ -23,7 +28,7 @@ import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
  * Checks what the schema of a pack's domain files cannot: that names are free, and that references resolve. A domain
  * may refer only to the built-in domains and its own pack, so that no release can break another pack.
  */
-public final class DomainValidator {
+final class DomainValidator {
 
     private static final int MAX_DOMAINS = 40;
 
@@ -38,14 +43,14 @@ public final class DomainValidator {
     private String file = "";
 
     /** @param deployed the domain files of the deployed packs, by main process */
-    public DomainValidator(ModelFiles pack, Map<String, ModelFiles> deployed) {
+    DomainValidator(ModelFiles pack, Map<String, ModelFiles> deployed) {
         this.pack = pack;
         others = new TreeMap<>(deployed);
         pack.manifest().map(PackManifest::process).ifPresent(others::remove);
         visible = CityDomains.of(List.of(pack));
     }
 
-    public List<Finding> check() {
+    List<Finding> check() {
         Map<String, String> owners = new HashMap<>();
         Stream.concat(RESERVED.stream(), paths(CityDomains.BUILT_IN.all()))
                 .forEach(path -> owners.put(path, "Chancery"));
@@ -77,9 +82,26 @@ public final class DomainValidator {
             });
         });
         if (findings.isEmpty() && !files.isEmpty()) {
-            findings.addAll(AlertRuleChecker.checkTables(pack, visible));
+            Map<String, CompiledDecision> tables = new HashMap<>();
+            findings.addAll(AlertRuleChecker.checkTables(
+                    pack,
+                    visible,
+                    (decision, inputs) -> evaluate(tables.computeIfAbsent(decision, this::findTable), inputs)));
         }
         return findings;
+    }
+
+    private CompiledDecision findTable(String decision) {
+        return pack.filterBySuffix(".dmn").values().stream()
+                .flatMap(dmn -> Stream.ofNullable(CompiledDecision.parseAll(dmn.getBytes(StandardCharsets.UTF_8))
+                        .get(decision)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("the pack has no decision with this id"));
+    }
+
+    private static DecisionResult evaluate(CompiledDecision table, Map<String, Object> inputs) {
+        CompiledDecision.Result result = table.evaluate(inputs::get, ZoneOffset.UTC, Instant.EPOCH);
+        return new DecisionResult(1, "", result.rules(), result.rows());
     }
 
     private static Stream<String> paths(CityDomain domain) {

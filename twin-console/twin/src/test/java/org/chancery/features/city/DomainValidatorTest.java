@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.domain;
+package org.chancery.features.city;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
