@@ -154,11 +154,15 @@ export class CityMap {
       if (!before.base?.outline.length) this.#frame(false);
     }
     if (shapes !== before.shapes) {
-      shapes.features.forEach((feature, index) => (feature.id = index));
+      shapes.features.forEach((feature, index) => {
+        const { neutral, large } = sheet.types[feature.properties.type] ?? sheet.types[''] ?? {};
+        feature.id = index;
+        Object.assign(feature.properties, neutral && { neutral }, large && { large });
+      });
       this.map.removeFeatureState({ source: 'layer' });
       this.map.getSource('layer').setData(shapes);
       before.grades = [];
-      this.paint(); // each layer has its own scale of colours
+      if (base.outline.length === 0 && !this.moved) this.#frame(false);
     }
     grades.forEach((grade, id) => {
       // households are numerous and look alike; their states would be copied to every new tile
@@ -255,8 +259,10 @@ export class CityMap {
     this.#fit(this.#city(), true);
   }
 
+  /** A city without a base map is as large as its layer. */
   #city() {
-    return this.#shown.base?.outline ?? [];
+    const { base, shapes } = this.#shown;
+    return (base?.outline.length ? base : shapes)?.outline ?? [];
   }
 
   #frame(animate) {

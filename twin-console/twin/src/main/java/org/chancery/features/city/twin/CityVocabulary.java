@@ -3,7 +3,7 @@ package org.chancery.features.city.twin;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** The city's entity types and attribute names. {@code shapes/city.ttl} defines what each type requires. */
+/** The entity types and attribute names that code refers to. {@link CityDomains} declares them and all others. */
 public final class CityVocabulary {
 
     /** The prefix of these names in RDF and JSON-LD. It is an identifier, not a URL to fetch. */
@@ -230,3 +230,4 @@ public final class CityVocabulary {
                 .replace('%', '~');
     }
 }
+

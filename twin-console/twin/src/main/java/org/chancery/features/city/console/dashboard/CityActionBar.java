@@ -18,7 +18,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseCertificationService;
 import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.CityDomain;
 
 /** A row of buttons for the operator's actions on the selected item. Each replaces the row with its form. */
 class CityActionBar extends Div {
@@ -163,9 +163,14 @@ class CityActionBar extends Div {
         return LabelledField.reasonInput("city-reason", formatter.t(label), hint, text, typed -> {});
     }
 
-    /** Returns the action that opens a case for a district or a device. */
+    /** Returns the action that opens a case for an entity, if a service covers its type. */
     static Optional<Action> openCaseAction(CityContext context, MapFeature feature) {
-        String service = feature.hasType(CityVocabulary.DISTRICT) ? "cte" : feature.isDevice() ? "iot" : "";
+        String service = context.twin()
+                .domains()
+                .type(feature.type())
+                .map(CityDomain.Type::service)
+                .filter(Predicate.not(String::isEmpty))
+                .orElse(feature.isDevice() ? "iot" : "");
         return Optional.of(service)
                 .filter(Predicate.not(String::isEmpty))
                 .map(known -> new Action(

@@ -59,7 +59,6 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
         super("city.title");
         this.snapshots = snapshots;
         this.live = live;
-        CityFormatter formatter = new CityFormatter(texts, time, people, models, getLocale());
         dashboard = snapshots
                 .twin()
                 .map(twin -> new CityDashboard(
@@ -68,7 +67,7 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
                                 engine,
                                 twin,
                                 forecasts.getObject(),
-                                formatter,
+                                new CityFormatter(texts, time, people, models, twin::domains, getLocale()),
                                 errors,
                                 accounts,
                                 live,

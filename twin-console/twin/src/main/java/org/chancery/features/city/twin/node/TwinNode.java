@@ -13,6 +13,7 @@ import org.chancery.features.city.planning.TrafficForecaster;
 import org.chancery.features.city.traffic.TrafficForecastService;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
+import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CitySimulator;
 import org.chancery.features.city.twin.DigitalTwin;
@@ -80,6 +81,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
                     engine.ledger().sideLedgers(),
                     services.households(),
                     () -> engine.ledgers().add(Actor.TWIN, TwinJournal.LEDGER)));
+            register(new DomainLoader(services.cityCases()::domainFiles, replica::useDomains));
             TwinReadModel unfiltered = replica.readModel();
             artifacts = new CaseArtifactResolver(engine, unfiltered);
             graph = register(new JenaKnowledgeGraph(replica, readModel(Actor.TWIN)));
@@ -173,6 +175,11 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     @Override
     public TwinReadModel readModel(Actor actor) {
         return replica.readModel(actor, AlertEvidence.COLLECTION::equals);
+    }
+
+    @Override
+    public CityDomains domains() {
+        return replica.readModel().now().domains();
     }
 
     @Override
