@@ -93,7 +93,10 @@ public record CannedForecaster(SignalNetwork network) implements TrafficForecast
     @Override
     public TrafficForecast forecastObstruction(TurningCounts counts, Obstruction obstruction) {
         return new TrafficForecast(
-                0.96, TRIPS, List.of(new Alternative(network.currentPlan(), TRIPS, new Range(31, 22, 45), 40, ROADS)), List.of());
+                0.96,
+                TRIPS,
+                List.of(new Alternative(network.currentPlan(), TRIPS, new Range(31, 22, 45), 40, ROADS)),
+                List.of());
     }
 
     private static Alternative toAlternative(TrafficPlan plan, Range percent) {

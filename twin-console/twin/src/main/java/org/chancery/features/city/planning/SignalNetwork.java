@@ -1,11 +1,9 @@
 package org.chancery.features.city.planning;
 
-import org.chancery.features.city.importer.CityImportException;
-import java.util.Comparator;
-import java.util.function.BinaryOperator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,8 +12,10 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.chancery.features.city.importer.CityFile;
+import org.chancery.features.city.importer.CityImportException;
 import org.chancery.features.city.importer.RoadNetwork;
 import org.chancery.features.city.planning.SignalProgram.Phase;
 import org.xml.sax.Attributes;
@@ -91,9 +91,7 @@ public record SignalNetwork(
             SignalProgram head = entry.getKey();
             SignalProgram program = new SignalProgram(head.signal(), head.offset(), entry.getValue());
             boolean fitsCommand = program.toTimings().length() <= MAX_TIMINGS_LENGTH;
-            programs.put(
-                    head.signal(),
-                    fitsCommand ? program : program.fixed());
+            programs.put(head.signal(), fitsCommand ? program : program.fixed());
         }
         if (programs.isEmpty()) {
             throw new PlanningException("no-signals", files.getFirst().getFileName());
@@ -135,14 +133,15 @@ public record SignalNetwork(
         Map<String, List<Turn>> into = turns.stream().collect(Collectors.groupingBy(Turn::to));
         Queue<QueueEnd> nearest =
                 new PriorityQueue<>(Comparator.comparingDouble(QueueEnd::metres).thenComparing(QueueEnd::signal));
-        signalled.forEach(
-                (turn, signal) -> nearest.add(new QueueEnd(turn.from(), signal, lengths.getOrDefault(turn.from(), 0.0))));
+        signalled.forEach((turn, signal) ->
+                nearest.add(new QueueEnd(turn.from(), signal, lengths.getOrDefault(turn.from(), 0.0))));
         Map<String, String> queued = new HashMap<>();
         while (!nearest.isEmpty() && nearest.peek().metres <= QUEUE_METRES) {
             QueueEnd end = nearest.remove();
             if (queued.putIfAbsent(end.edge, end.signal) == null) {
                 for (Turn turn : into.getOrDefault(end.edge, List.of())) {
-                    nearest.add(new QueueEnd(turn.from(), end.signal, end.metres + lengths.getOrDefault(turn.from(), 0.0)));
+                    nearest.add(
+                            new QueueEnd(turn.from(), end.signal, end.metres + lengths.getOrDefault(turn.from(), 0.0)));
                 }
             }
         }
@@ -179,15 +178,14 @@ public record SignalNetwork(
                 turns,
                 turnsToCount,
                 sideRoads,
-                programs.stream().map(it -> frozen.contains(it.signal()) ? it.fixed() : it).toList());
+                programs.stream()
+                        .map(it -> frozen.contains(it.signal()) ? it.fixed() : it)
+                        .toList());
     }
 
     /** Returns the timings in use. */
     public TrafficPlan currentPlan() {
         return new TrafficPlan(
-                "current",
-                programs.stream()
-                        .map(SignalProgram::fixed)
-                        .toList());
+                "current", programs.stream().map(SignalProgram::fixed).toList());
     }
 }

@@ -15,7 +15,8 @@ import org.chancery.features.city.planning.DemandModel.Run;
  * @param alternatives the best first
  * @param overloadedRoads the side roads whose counts hide a queue. No plan changes the signals behind them.
  */
-public record TrafficForecast(double fit, TripStatistics current, List<Alternative> alternatives, List<String> overloadedRoads) {
+public record TrafficForecast(
+        double fit, TripStatistics current, List<Alternative> alternatives, List<String> overloadedRoads) {
 
     /** A smaller gain is within the error of a forecast from counts. */
     public static final double MIN_GAIN_PERCENT = 5;

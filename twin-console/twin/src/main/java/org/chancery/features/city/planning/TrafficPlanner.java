@@ -94,7 +94,8 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
             return new TrafficForecast(
                     fitted.fit,
                     Run.meanTrips(fitted.baseline),
-                    List.of(Alternative.of(plan, fitted.model.simulate(plan), fitted.baseline)), List.of());
+                    List.of(Alternative.of(plan, fitted.model.simulate(plan), fitted.baseline)),
+                    List.of());
         });
     }
 
@@ -150,8 +151,13 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
         return network.sideRoads().keySet().stream()
                 .filter(edge -> network.roads().edges().containsKey(edge))
                 .filter(edge -> runs.stream()
-                        .allMatch(run -> run.load(edge).vehicles() >= MIN_SIDE_ROAD_SHARE * run.trips().trips()
-                                && run.load(edge).seconds() - network.roads().edges().get(edge).freeFlowSeconds()
+                        .allMatch(run -> run.load(edge).vehicles()
+                                        >= MIN_SIDE_ROAD_SHARE * run.trips().trips()
+                                && run.load(edge).seconds()
+                                                - network.roads()
+                                                        .edges()
+                                                        .get(edge)
+                                                        .freeFlowSeconds()
                                         > MAX_SIDE_ROAD_DELAY_SECONDS))
                 .sorted()
                 .toList();

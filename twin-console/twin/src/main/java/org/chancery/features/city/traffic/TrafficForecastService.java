@@ -1,5 +1,6 @@
 package org.chancery.features.city.traffic;
 
+import java.util.concurrent.Semaphore;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
@@ -49,6 +50,9 @@ public final class TrafficForecastService implements AutoCloseable {
     /** The latest counts, with which a forecast for the present is made. */
     private static final Duration RECENT = Duration.ofMinutes(15);
 
+    /** Further cases are told to try again. If they waited, they would hold up the twin's other jobs. */
+    private static final int MAX_RUNNING = 2;
+
     private static final int MAX_REMEMBERED = 20;
 
     private final Supplier<Optional<TrafficModelFiles>> files;
@@ -57,6 +61,7 @@ public final class TrafficForecastService implements AutoCloseable {
     private final TwinReadModel readModel;
     private final Clock clock;
     private final ZoneId zone;
+    private final Semaphore running = new Semaphore(MAX_RUNNING);
     private final ExecutorService whatIfExecutor = Executors.newVirtualThreadPerTaskExecutor();
     private final Cache<String, Future<ForecastDocument>> remembered =
             Caffeine.newBuilder().maximumSize(MAX_REMEMBERED).build();
@@ -93,6 +98,17 @@ public final class TrafficForecastService implements AutoCloseable {
      * @throws PlanningException with the reason why there is no forecast
      */
     public String forecastPlans(String subject, Optional<DailyPeriod> period) throws IOException {
+        if (!running.tryAcquire()) {
+            throw new PlanningException("busy", "");
+        }
+        try {
+            return forecastAndStore(subject, period);
+        } finally {
+            running.release();
+        }
+    }
+
+    private String forecastAndStore(String subject, Optional<DailyPeriod> period) throws IOException {
         TrafficModel model = loadModel();
         CityState city = readModel.now();
         if (!model.covers(subject, city)) {

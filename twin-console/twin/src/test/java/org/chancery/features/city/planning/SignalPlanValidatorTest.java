@@ -1,8 +1,5 @@
 package org.chancery.features.city.planning;
 
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -11,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.features.city.planning.SignalProgram.Phase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,10 +87,16 @@ class SignalPlanValidatorTest {
         SignalNetwork junctions = SignalNetwork.read(List.of(file));
 
         assertThat(junctions.turnsToCount())
-                .containsExactlyInAnyOrder(new Turn("near", "exit"), new Turn("far", "near"), new Turn("nearSide", "near"));
+                .containsExactlyInAnyOrder(
+                        new Turn("near", "exit"), new Turn("far", "near"), new Turn("nearSide", "near"));
         assertThat(junctions.sideRoads()).isEqualTo(Map.of("nearSide", "J"));
         assertThat(junctions.programs().getFirst().toTimings()).isEqualTo("10-120");
-        assertThat(junctions.freezeSignalsBehind(List.of("nearSide")).programs().getFirst().toTimings()).isEqualTo("60");
+        assertThat(junctions
+                        .freezeSignalsBehind(List.of("nearSide"))
+                        .programs()
+                        .getFirst()
+                        .toTimings())
+                .isEqualTo("60");
     }
 
     private TrafficPlan replace(int index, Phase phase) {

@@ -85,7 +85,7 @@ record CityFormatter(
                 PlanCommand.parse(String.valueOf(value))
                         .map(command -> t("city.value.plan", command.plan(), time.dateTime(command.until(), locale)))
                         .or(() -> find("city.value." + attribute + "." + value))
-.orElseGet(() -> label("city.value.", value));
+                        .orElseGet(() -> label("city.value.", value));
         };
     }
 

@@ -83,7 +83,8 @@ class ForecastPanel extends CityDetailPanel {
                 .orElse(forecast.alternatives().getFirst());
         List<Component> parts = new ArrayList<>();
         document.obstructions().forEach(obstruction -> parts.add(new Paragraph(describe(view, obstruction))));
-        forecast.overloadedRoads().forEach(edge -> parts.add(new Paragraph(view.t("city.plan.overloaded", view.name(roadId(edge))))));
+        forecast.overloadedRoads()
+                .forEach(edge -> parts.add(new Paragraph(view.t("city.plan.overloaded", view.name(roadId(edge))))));
         if (chosen.stranded() > 0) {
             parts.add(Widgets.box("inset", new Span(view.t("city.forecast.stranded", chosen.stranded()))));
         }

@@ -54,6 +54,7 @@ public final class NgsiVocabulary {
             CityVocabulary.QUEUE,
             CityVocabulary.FLOW,
             CityVocabulary.TRAVEL_TIME,
+            CityVocabulary.TURNS,
             CityVocabulary.LONGITUDE,
             CityVocabulary.LATITUDE,
             CityVocabulary.AQI,
@@ -67,7 +68,6 @@ public final class NgsiVocabulary {
             CityVocabulary.REGIME);
 
     private static final List<String> CONTROLLABLE = List.of(
-            CityVocabulary.TURNS,
             CityVocabulary.PROGRAMME,
             CityVocabulary.MESSAGE,
             CityVocabulary.SERVICE,

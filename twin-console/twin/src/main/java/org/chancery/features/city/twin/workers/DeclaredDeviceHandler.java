@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.workers;
 
+import org.chancery.features.city.twin.ReadingWindow;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
