@@ -315,7 +315,7 @@ class CityDashboardIT extends CityDashboardFixture {
 
         assertThat(apiClient.request().get("api/city/layers/traffic").status()).isEqualTo(401);
         assertThat(fetchLayer(apiClient, "founder", "traffic").status()).isEqualTo(403);
-        assertThat(fetchLayer(apiClient, "city", "weather").status()).isEqualTo(404);
+        assertThat(fetchLayer(apiClient, "city", "undeclared").status()).isEqualTo(404);
         assertThat(fetchLayer(apiClient, "city", "air?at=yesterday").status()).isEqualTo(422);
     }
 

@@ -230,4 +230,3 @@ public final class CityVocabulary {
                 .replace('%', '~');
     }
 }
-

@@ -259,4 +259,3 @@ final class CityMapSnapshot {
                         .max(Instant::compareTo));
     }
 }
-
