@@ -63,8 +63,8 @@ record ScenarioBaseline(Path directory, ScenarioPeriod period, int seeds) {
     }
 
     /**
-     * Returns a route file in which a vehicle stands for 20 minutes in the kerb lane of a road with two lanes or more. It
-     * is the one that most trips of the last run took.
+     * Returns a route file in which a vehicle stands for 20 minutes on a road with a single lane. It is the one that most
+     * trips of the last run took. Where there is a second lane, drivers pass the vehicle with little delay.
      */
     Path blockBusiestLane(SignalNetwork network) throws IOException {
         Map<String, Long> trips = ROUTE.matcher(Files.readString(directory.resolve("routes.xml")))
@@ -72,7 +72,7 @@ record ScenarioBaseline(Path directory, ScenarioPeriod period, int seeds) {
                 .flatMap(route -> List.of(route.group(1).split(" ")).stream())
                 .collect(Collectors.groupingBy(edge -> edge, Collectors.counting()));
         RoadNetwork.Edge edge = network.roads().edges().values().stream()
-                .filter(it -> it.lanes().size() > 1 && it.lanes().getFirst().length() >= MIN_BLOCKED_METRES)
+                .filter(it -> it.lanes().size() == 1 && it.lanes().getFirst().length() >= MIN_BLOCKED_METRES)
                 .max(Comparator.comparing(it -> trips.getOrDefault(it.key(), 0L)))
                 .orElseThrow();
         RoadNetwork.Lane lane = edge.lanes().getFirst();
