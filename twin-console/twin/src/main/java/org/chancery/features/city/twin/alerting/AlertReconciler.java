@@ -46,7 +46,7 @@ final class AlertReconciler {
     private final InstantSource clock;
     private final Executor executor;
     private final Runnable repeat;
-    private final Predicate<String> isDeclared;
+    private final Predicate<Alert> isRuleRemoved;
 
     private final Set<Key> inFlight = ConcurrentHashMap.newKeySet();
     private final Map<Key, Long> backingOff = new ConcurrentHashMap<>();
@@ -58,7 +58,7 @@ final class AlertReconciler {
 
     /**
      * @param repeat requests another pass
-     * @param isDeclared tests a rule's code; the alerts of a rule that a release has removed are cleared
+     * @param isRuleRemoved selects the alerts to clear because a release has removed their rule
      */
     AlertReconciler(
             AlertService alerts,
@@ -67,14 +67,14 @@ final class AlertReconciler {
             InstantSource clock,
             Executor executor,
             Runnable repeat,
-            Predicate<String> isDeclared) {
+            Predicate<Alert> isRuleRemoved) {
         this.alerts = alerts;
         this.journal = journal;
         this.evidenceCollector = evidenceCollector;
         this.clock = clock;
         this.executor = executor;
         this.repeat = repeat;
-        this.isDeclared = isDeclared;
+        this.isRuleRemoved = isRuleRemoved;
     }
 
     /** @return the recovered breaches that no longer have an active alert */
@@ -96,7 +96,7 @@ final class AlertReconciler {
             AlertRule rule = snapshot.evaluatedRules().get(key.rule());
             if (!snapshot.breaches().containsKey(key)
                     && !busy.contains(key)
-                    && (rule != null || !isDeclared.test(key.rule()))) {
+                    && (rule != null || isRuleRemoved.test(alert))) {
                 submit(
                         key,
                         rule == null || rule.isAboutDevice(),

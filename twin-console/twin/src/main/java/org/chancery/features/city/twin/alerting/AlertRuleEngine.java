@@ -18,7 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.features.alerts.AlertService;
 import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.KnowledgeGraph;
 import org.chancery.features.city.twin.TwinConfig;
@@ -99,7 +101,7 @@ public final class AlertRuleEngine implements AutoCloseable {
                 config.clock(),
                 executor,
                 reconcileLoop::wake,
-                this::isDeclared);
+                this::isRuleRemoved);
         this.subscription = journal.subscribe(this::enqueue);
         tableLoop.start(executor, POLL_INTERVAL, this::reloadTables);
         detectionLoop.start(executor, SWEEP_INTERVAL, this::detect);
@@ -133,13 +135,16 @@ public final class AlertRuleEngine implements AutoCloseable {
         detectionLoop.wake();
     }
 
-    /** Asks the engine, because the loaded domains may be older than the alert. */
-    private boolean isDeclared(String rule) {
-        return AlertCaseType.of(CityDomains.of(services.cityCases().domainFiles())).stream()
-                .anyMatch(service -> service.rule(rule).isPresent());
+    /**
+     * Returns whether an alert came from a rule table, and no domain declares its rule any more. Asks the engine, because
+     * the loaded domains may be older than the alert.
+     */
+    private boolean isRuleRemoved(AlertService.Alert alert) {
+        return AlertEvidence.find(readModel, alert.evidence()).filter(evidence -> evidence.rule().equals(alert.rule())).isPresent()
+                && AlertCaseType.of(CityDomains.of(services.cityCases().domainFiles())).stream().allMatch(service -> service.rule(alert.rule()).isEmpty());
     }
 
-    private void enqueue(List<TwinEvent> events) {
+private void enqueue(List<TwinEvent> events) {
         if (listening && queuedCount.get() > MAX_QUEUED_EVENTS) {
             listening = false;
             LOG.warn("Alert evaluation has fallen behind; restarting from the read model");

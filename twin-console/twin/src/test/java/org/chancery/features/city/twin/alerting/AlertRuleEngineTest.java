@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -104,10 +105,12 @@ class AlertRuleEngineTest {
     @Test
     void alertOfARuleThatNoDomainDeclaresAnyMoreIsCleared() throws InterruptedException {
         String subject = detector("withdrawn-rule");
+TwinEvent.DocumentStored evidence = new AlertEvidence("withdrawn", subject, CLOCK.instant(), new AlertEvidence.DecisionRef("old-watch", 1, "", "row", Map.of()), List.of(), List.of(), List.of(), new TreeMap<>()).toEvent();
+twin.append(evidence);
         String id = alerts.raise(
                 TWIN,
                 new AlertService.Breach(
-                        "withdrawn", subject, List.of(subject), 2, 1, 1, Sha256.base64Url("evidence"), "ctt", subject));
+                        "withdrawn", subject, List.of(subject), 2, 1, 1, evidence.key(), "ctt", subject));
 
         awaitValue(() -> alerts.get(TWIN, id).state(), AlertService.State.CLEARED::equals);
     }
