@@ -140,11 +140,14 @@ public final class AlertRuleEngine implements AutoCloseable {
      * the loaded domains may be older than the alert.
      */
     private boolean isRuleRemoved(AlertService.Alert alert) {
-        return AlertEvidence.find(readModel, alert.evidence()).filter(evidence -> evidence.rule().equals(alert.rule())).isPresent()
-                && AlertCaseType.of(CityDomains.of(services.cityCases().domainFiles())).stream().allMatch(service -> service.rule(alert.rule()).isEmpty());
+        return AlertEvidence.find(readModel, alert.evidence())
+                        .filter(evidence -> evidence.rule().equals(alert.rule()))
+                        .isPresent()
+                && AlertCaseType.of(CityDomains.of(services.cityCases().domainFiles())).stream()
+                        .allMatch(service -> service.rule(alert.rule()).isEmpty());
     }
 
-private void enqueue(List<TwinEvent> events) {
+    private void enqueue(List<TwinEvent> events) {
         if (listening && queuedCount.get() > MAX_QUEUED_EVENTS) {
             listening = false;
             LOG.warn("Alert evaluation has fallen behind; restarting from the read model");

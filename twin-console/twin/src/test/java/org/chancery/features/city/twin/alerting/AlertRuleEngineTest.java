@@ -105,8 +105,17 @@ class AlertRuleEngineTest {
     @Test
     void alertOfARuleThatNoDomainDeclaresAnyMoreIsCleared() throws InterruptedException {
         String subject = detector("withdrawn-rule");
-TwinEvent.DocumentStored evidence = new AlertEvidence("withdrawn", subject, CLOCK.instant(), new AlertEvidence.DecisionRef("old-watch", 1, "", "row", Map.of()), List.of(), List.of(), List.of(), new TreeMap<>()).toEvent();
-twin.append(evidence);
+        TwinEvent.DocumentStored evidence = new AlertEvidence(
+                        "withdrawn",
+                        subject,
+                        CLOCK.instant(),
+                        new AlertEvidence.DecisionRef("old-watch", 1, "", "row", Map.of()),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        new TreeMap<>())
+                .toEvent();
+        twin.append(evidence);
         String id = alerts.raise(
                 TWIN,
                 new AlertService.Breach(
