@@ -45,6 +45,10 @@ final class CaseSubjectLocks {
         return false;
     }
 
+    boolean hasOpenCase(String subject) {
+        return cityCases.cases(Actor.TWIN, Optional.empty()).stream().anyMatch(open -> open.subject().equals(subject));
+    }
+
     /** Returns a case's start time; empty if it has ended. */
     private Optional<Instant> findStartTime(String number) {
         return cityCases.cases(Actor.TWIN, Optional.empty()).stream()

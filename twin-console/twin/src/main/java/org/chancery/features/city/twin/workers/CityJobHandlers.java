@@ -64,6 +64,6 @@ public record CityJobHandlers(
                 new NamedHandler("twin-device-check", equipment::check),
                 new NamedHandler("twin-readings", devices::read),
                 new NamedHandler("twin-command", devices::command),
-                new NamedHandler("twin-report", new PublicReportHandler(journal, readModel, clock)::count));
+                new NamedHandler("twin-report", new PublicReportHandler(journal, readModel, locks::hasOpenCase, clock)::count));
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.workers;
 
+import java.util.function.Predicate;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,15 +33,22 @@ final class PublicReportHandler {
 
     private final TwinJournal journal;
     private final TwinReadModel readModel;
+    private final Predicate<String> hasOpenCase;
     private final Clock clock;
 
-    PublicReportHandler(TwinJournal journal, TwinReadModel readModel, Clock clock) {
+    /** @param hasOpenCase tests the id of a place */
+    PublicReportHandler(TwinJournal journal, TwinReadModel readModel, Predicate<String> hasOpenCase, Clock clock) {
+        this.hasOpenCase = hasOpenCase;
         this.journal = journal;
         this.readModel = readModel;
         this.clock = clock;
     }
 
-    /** Takes the place's key from the step's only input, and sets {@code located} to whether the twin knows it. */
+    /**
+     * Takes the place's key from the step's only input, and sets {@code located} to whether the twin knows it. Sets
+     * {@code attended} if the place has an open case, or this is its first recent report, whose alert will open one. An
+     * alert that has had a case waits before it opens another, so any other report needs a person.
+     */
     synchronized Map<String, Object> count(TwinJobContext context) {
         String typeName = context.property("reportType");
         CityState city = readModel.now();
@@ -53,16 +61,17 @@ final class PublicReportHandler {
         Optional<CityEntity> place = city.entity(
                         CityVocabulary.idFromKey(type.observes().getFirst(), key))
                 .filter(known -> !readModel.isPersonal(known.id()));
-        place.ifPresent(known -> {
+        Optional<Boolean> attended = place.map(known -> {
             CityEntity counter = CityEntity.of(typeName, CityVocabulary.encodeKey(key))
                     .withName(known.name("zh-CN"), known.name("en"))
                     .withLinks(CityVocabulary.OBSERVES, List.of(known.id()));
-            append(counter, type.shown(), context);
+            return append(counter, type.shown(), context) == 1 || hasOpenCase.test(known.id());
         });
-        return Map.of("located", place.isPresent());
+        return Map.of("located", place.isPresent(), "attended", attended.orElse(false));
     }
 
-    private void append(CityEntity counter, String attribute, TwinJobContext context) {
+    /** @return the number of recent reports */
+    private int append(CityEntity counter, String attribute, TwinJobContext context) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         Instant oldest = now.minus(context.duration("window"));
         String job = " " + Sha256.base64Url(context.job().id());
@@ -74,7 +83,7 @@ final class PublicReportHandler {
                         Instant.parse(line.substring(0, line.indexOf(' '))).isAfter(oldest))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (recent.stream().anyMatch(line -> line.endsWith(job))) {
-            return; // a repeated job
+            return recent.size(); // a repeated job
         }
         recent.add(now.truncatedTo(ChronoUnit.MINUTES) + job);
         List<String> kept = recent.subList(Math.max(0, recent.size() - MAX_COUNT), recent.size());
@@ -88,5 +97,6 @@ final class PublicReportHandler {
                         (double) kept.size(),
                         ReceiptReading.UNSIGNED,
                         ReadingQuality.TRUSTED)));
+        return kept.size();
     }
 }

@@ -150,7 +150,7 @@ class DeclaredDomainHandlersTest {
 
     @Test
     void reportsAreCountedOnceAndForAWhileWithoutTheirCases() {
-        PublicReportHandler reports = new PublicReportHandler(twin.journal(), twin.readModel(), clock);
+        PublicReportHandler reports = new PublicReportHandler(twin.journal(), twin.readModel(), _ -> false, clock);
         String counter = CityVocabulary.id("FloodReports", "u");
         Stream.of("FLR-1", "FLR-2", "FLR-2").forEach(number -> reports.count(report(number, "u")));
 
@@ -165,9 +165,12 @@ class DeclaredDomainHandlersTest {
                 .doesNotContain("FLR-");
 
         clock.set(NOW.plus(Duration.ofMinutes(31)));
-        assertThat(reports.count(report("FLR-4", "u"))).containsEntry("located", true);
+        assertThat(reports.count(report("FLR-4", "u"))).containsEntry("attended", true);
         assertThat(twin.readModel().now().reported(counter).get("floodReports").value())
                 .isEqualTo(1.0);
+        assertThat(reports.count(report("FLR-5", "u")))
+                .as("after the first report's case has ended")
+                .containsAllEntriesOf(Map.of("located", true, "attended", false));
     }
 
     private CityEntity install(String type, String name) {
