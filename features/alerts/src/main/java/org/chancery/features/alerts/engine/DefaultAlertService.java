@@ -148,6 +148,7 @@ final class DefaultAlertService implements AlertService {
             }
             recorder.raise(Audience.CITY, breach, newMembers(List.of(), breach.members()));
             before.flatMap(it -> it.activeSilence(recorder.now()))
+                    .filter(_ -> breach.priority() > 1) // one person must not switch off the next flood warning
                     .ifPresent(it -> recordSilence(recorder, it.detail(), it.reason()));
         });
     }

@@ -128,10 +128,15 @@ final class DemandModel {
 
     /** Returns one result for each seed. */
     List<Run> simulate(TrafficPlan plan) throws IOException {
+        return simulate(plan, Double.POSITIVE_INFINITY);
+    }
+
+    /** Stops after the first seed if its trips take longer than this, because a gridlock is slow to simulate. */
+    List<Run> simulate(TrafficPlan plan, double maxSeconds) throws IOException {
         Files.writeString(
                 directory.resolve("log.xml"), "<additional><edgeData id='all' file='roads.xml'/></additional>");
         List<Run> runs = new ArrayList<>();
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed = 1; seed <= SEEDS && (runs.isEmpty() || runs.getFirst().trips.seconds() <= maxSeconds); seed++) {
             run(plan, seed, ",log.xml");
             SortedMap<String, RoadLoad> roads = new TreeMap<>();
             SumoXml.read(directory.resolve("roads.xml"), (name, edge) -> {

@@ -44,6 +44,9 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
     /** A side road with a smaller share of the trips hardly changes their mean time. */
     private static final double MIN_SIDE_ROAD_SHARE = 0.02;
 
+    /** A plan whose first simulation takes trips this many times as long gets no other. */
+    private static final double HOPELESS_SLOWDOWN = 1.25;
+
     /** How far actuated control may extend a green, in percent of its present duration. */
     private static final List<Integer> EXTENSIONS = List.of(100, 150, 200);
 
@@ -64,17 +67,18 @@ record TrafficPlanner(SumoInstallation sumo, SignalNetwork network) implements T
             DemandModel model = fitted.model;
             model.setObstructions(obstructions);
             List<Run> baseline = obstructions.isEmpty() ? fitted.baseline : model.simulate(network.currentPlan());
+            double hopeless = HOPELESS_SLOWDOWN * baseline.getFirst().trips().seconds();
             List<Alternative> alternatives = new ArrayList<>();
             List<String> overloaded = findOverloadedSideRoads(fitted.baseline);
             TrafficPlanner bounded = new TrafficPlanner(sumo, network.freezeSignalsBehind(overloaded));
             for (TrafficPlan plan : bounded.generatePlans(model, controllers)) {
-                alternatives.add(Alternative.of(plan, model.simulate(plan), baseline));
+                alternatives.add(Alternative.of(plan, model.simulate(plan, hopeless), baseline));
             }
             if (!diversions.isEmpty()) {
                 TrafficPlan best = Collections.min(alternatives, BEST_FIRST).plan();
                 for (TrafficPlan timings : List.of(network.currentPlan(), best)) {
                     TrafficPlan plan = timings.withDiversions(diversions);
-                    alternatives.add(Alternative.of(plan, model.simulate(plan), baseline));
+                    alternatives.add(Alternative.of(plan, model.simulate(plan, hopeless), baseline));
                 }
             }
             alternatives.sort(BEST_FIRST);

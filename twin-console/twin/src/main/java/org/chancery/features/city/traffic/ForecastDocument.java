@@ -31,10 +31,4 @@ public record ForecastDocument(
     String toJson() {
         return JsonMapper.shared().writeValueAsString(this);
     }
-
-    public Optional<Alternative> findAlternative(String planHash) {
-        return forecast.alternatives().stream()
-                .filter(alternative -> alternative.plan().hash().equals(planHash))
-                .findFirst();
-    }
 }

@@ -1,5 +1,6 @@
 package org.chancery.features.city.traffic;
 
+import java.util.stream.Collectors;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,14 +104,19 @@ public record TrafficHistory(TrafficModel model, TwinReadModel readModel) {
                 .anyMatch(reading -> !reading.value().equals(control.normalValue()));
     }
 
-    /** Returns the traffic by detector, for those with trusted flows and travel times. */
+    /** Returns the traffic by detector, for those with trusted flows and travel times. Long times that the
+     * neighbours contradict count too, because a plan can jam a single road. */
     Map<String, RoadTraffic> measureRoads(ReadingWindow window) {
         Map<String, RoadTraffic> roads = new HashMap<>();
         detectors().forEach(detector -> {
             OptionalDouble flow = window.mean(readModel, detector, CityVocabulary.FLOW);
             OptionalDouble seconds = window.mean(readModel, detector, CityVocabulary.TRAVEL_TIME);
             if (flow.isPresent() && seconds.isPresent()) {
-                roads.put(detector.id(), new RoadTraffic(flow.getAsDouble(), seconds.getAsDouble()));
+                double withDisputed = window.readings(readModel, detector.id(), CityVocabulary.TRAVEL_TIME).stream()
+                        .filter(it -> it.quality() == ReadingQuality.TRUSTED || it.quality() == ReadingQuality.NEIGHBOURS_DISAGREE)
+                        .flatMap(reading -> reading.number().stream())
+                        .collect(Collectors.averagingDouble(Double::doubleValue));
+                roads.put(detector.id(), new RoadTraffic(flow.getAsDouble(), Math.max(seconds.getAsDouble(), withDisputed)));
             }
         });
         return roads;

@@ -27,7 +27,7 @@ class PlanEffectTest {
         List<Map<String, RoadTraffic>> others = Stream.concat(days(1_000, 50, 50, 50).stream(), days(400, 20).stream())
                 .toList();
 
-        assertThat(PlanEffect.compare(days(1_000, 45), others)).contains(new PlanEffect(50, 45, 3, 0));
+        assertThat(PlanEffect.compare(days(1_000, 45), others)).contains(new PlanEffect(50, 45, 3, 0, true));
     }
 
     @Test
@@ -36,11 +36,13 @@ class PlanEffectTest {
     }
 
     @Test
-    void roadWhoseDetectorFailedUnderThePlanIsLeftOutOnAllDays() {
+    void roadWithoutReadingsUnderThePlanLeavesItsGainUnproven() {
         Map<String, RoadTraffic> both = Map.of("main", new RoadTraffic(1_000, 50), "side", new RoadTraffic(100, 300));
 
-        assertThat(PlanEffect.compare(days(1_000, 50), List.of(both, both, both)))
-                .contains(new PlanEffect(50, 50, 3, 0));
+        PlanEffect effect = PlanEffect.compare(days(1_000, 40), List.of(both, both, both)).orElseThrow();
+
+        assertThat(effect).isEqualTo(new PlanEffect(50, 40, 3, 0, false));
+        assertThat(effect.worstChange()).isZero();
     }
 
     private static List<Map<String, RoadTraffic>> days(double flow, double... seconds) {

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.workers;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
@@ -161,6 +162,19 @@ class CityCasesTest {
                 .isEqualTo(" THURSDAY MONDAY WEDNESDAY THURSDAY FRIDAY");
         complete(OPERATOR, number, "scheduled", STOP);
         assertThat(List.of(effect(number).before(), effect(number).after())).containsExactly(50.0, 40.0);
+    }
+
+    @Test
+    void planThatWasKeptRestsOnceItsGainIsGone() {
+        String number = approveDailyPlan();
+        List.of(40, 50, 20, 20, 41, 50, 39).forEach(CityCasesTest::passMorning);
+        IntStream.range(0, 11).forEach(_ -> passMorning(40));
+        assertThat(status(number)).isEqualTo(CaseService.Status.OPEN);
+
+        IntStream.range(0, 3).forEach(_ -> passMorning(120));
+
+        assertThat(engine.tasks().inbox(OPERATOR, number)).extracting(UserTaskService.Task::element).containsExactly("review");
+        complete(OPERATOR, number, "review", Map.of("decision", "end", "decisionReason", "近期变慢"));
     }
 
     /** Reports three mornings of a later month, and approves a plan from Thursday on. */

@@ -173,7 +173,7 @@ final class AlertReconciler {
                         .isPresent();
         return breach.opensCase()
                 && (alert.caseNumber().isEmpty() || repeat)
-                && alert.state() != AlertService.State.SILENCED;
+                && (alert.state() != AlertService.State.SILENCED || alert.priority() == 1);
     }
 
     private void submit(Key key, boolean canWait, Runnable action) {

@@ -45,6 +45,16 @@ final class CaseSubjectLocks {
         return false;
     }
 
+    /** Returns the service of a job's case. Refuses a case with an applicant, who could choose the subject. */
+    String requireService(TwinJobContext context) {
+        return cityCases.cases(Actor.TWIN, Optional.empty()).stream()
+                .filter(open -> open.number().equals(context.caseNumber()))
+                .map(CityCaseService.CityCase::service)
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalStateException("only a case that the twin or an operator opened may use this step"));
+    }
+
     boolean hasOpenCase(String subject) {
         return cityCases.cases(Actor.TWIN, Optional.empty()).stream().anyMatch(open -> open.subject().equals(subject));
     }

@@ -38,13 +38,13 @@ public record CityJobHandlers(
     public List<TwinJobHandler> createAll(CityServices services) {
         CaseSubjectLocks locks = new CaseSubjectLocks(journal, readModel, services.cityCases());
         DeviceCommandIssuer issuer = new DeviceCommandIssuer(journal, readModel, commands);
-        TrafficPlanHandler plans = new TrafficPlanHandler(forecasts, readModel, issuer, clock, zone);
+        TrafficPlanHandler plans = new TrafficPlanHandler(forecasts, readModel, locks, issuer, clock, zone);
         CongestionHandler congestion = new CongestionHandler(readModel, clock);
         LegacyTrafficHandler legacy = new LegacyTrafficHandler(congestion, plans, issuer);
         AirQualityHandler air = new AirQualityHandler(readModel, locks, issuer, clock);
         EquipmentInspectionHandler equipment = new EquipmentInspectionHandler(readModel, locks, services, clock);
         DeclaredDeviceHandler devices =
-                new DeclaredDeviceHandler(readModel, locks, issuer, services.cityCases(), clock);
+                new DeclaredDeviceHandler(readModel, locks, issuer, clock);
         return List.of(
                 new NamedHandler("twin-congestion", congestion::read),
                 new NamedHandler("twin-forecast", new TrafficForecastHandler(forecasts, readModel)::forecast),

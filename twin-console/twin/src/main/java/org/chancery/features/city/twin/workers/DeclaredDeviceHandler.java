@@ -22,13 +22,13 @@ import org.chancery.features.city.twin.TwinReadModel;
 
 /**
  * Reads and commands the devices of any declared type. A step names the type and the attribute, and applies to the
- * devices that observe its case's subject, or are that subject. Household devices are left out.
+ * devices that observe its case's subject, or are that subject. Household devices are left out, and
+ * the result then counts as incomplete.
  */
 record DeclaredDeviceHandler(
         TwinReadModel readModel,
         CaseSubjectLocks locks,
         DeviceCommandIssuer commands,
-        CityCaseService cases,
         Clock clock) {
 
     private static final int MAX_DEVICES = 50;
@@ -41,9 +41,10 @@ record DeclaredDeviceHandler(
      * one; and {@code reliable}, whether every device reported throughout the window, with nothing but trusted values.
      */
     Map<String, Object> read(TwinJobContext context) {
-        String service = requireService(context);
+        String service = locks.requireService(context);
         String attribute = context.property("attribute");
-        List<CityEntity> devices = findDevices(context);
+        List<CityEntity> all = findDevices(context);
+        List<CityEntity> devices = withoutHouseholds(all);
         ReadingWindow window = ReadingWindow.last(context.duration("window"), clock);
         DoubleSummaryStatistics values = devices.stream()
                 .flatMap(device -> window.trustedNumbers(readModel, device, attribute))
@@ -60,7 +61,7 @@ record DeclaredDeviceHandler(
                 "lowest",
                 measured ? values.getMin() : 0.0,
                 "reliable",
-                measured && devices.stream().allMatch(device -> isReliable(device, attribute, window))));
+                measured && devices.equals(all) && devices.stream().allMatch(device -> isReliable(device, attribute, window))));
         readModel
                 .now()
                 .entity(context.subject())
@@ -87,10 +88,11 @@ record DeclaredDeviceHandler(
 
     /** Sets the results of {@link DeviceCommandIssuer}, and {@code applied}: there are devices, and all confirmed. */
     Map<String, Object> command(TwinJobContext context) {
-        String service = requireService(context);
+        String service = locks.requireService(context);
         String attribute = context.property("attribute");
         String value = context.property("value");
-        List<CityEntity> devices = findDevices(context);
+        List<CityEntity> all = findDevices(context);
+        List<CityEntity> devices = withoutHouseholds(all);
         CityDomains domains = readModel.now().domains();
         if (!domains.reading(context.property("deviceType"), attribute)
                         .orElseThrow()
@@ -108,18 +110,12 @@ record DeclaredDeviceHandler(
                         .map(device -> new DeviceCommandIssuer.DesiredSetting(device.id(), attribute, value, false))
                         .toList());
         Map<String, Object> variables = commands.recordResults(context, issued, false);
-        variables.put("applied", !issued.isEmpty() && issued.stream().noneMatch(DeviceCommandIssuer::hasFailed));
+        variables.put("applied", !issued.isEmpty() && devices.equals(all) && issued.stream().noneMatch(DeviceCommandIssuer::hasFailed));
         return variables;
     }
 
-    /** Refuses a case with an applicant, who could choose the subject. */
-    private String requireService(TwinJobContext context) {
-        return cases.cases(Actor.TWIN, Optional.empty()).stream()
-                .filter(open -> open.number().equals(context.caseNumber()))
-                .map(CityCaseService.CityCase::service)
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalStateException("only a case that the twin or an operator opened may use this step"));
+    private List<CityEntity> withoutHouseholds(List<CityEntity> devices) {
+        return devices.stream().filter(device -> !readModel.isPersonal(device.id())).toList();
     }
 
     private List<CityEntity> findDevices(TwinJobContext context) {
@@ -132,7 +128,6 @@ record DeclaredDeviceHandler(
         List<CityEntity> devices = city.ofType(type).stream()
                 .filter(device -> device.id().equals(context.subject())
                         || device.links(CityVocabulary.OBSERVES).contains(context.subject()))
-                .filter(device -> !readModel.isPersonal(device.id()))
                 .toList();
         if (devices.size() > MAX_DEVICES) {
             throw new IllegalStateException("more than " + MAX_DEVICES + " devices observe the subject");

@@ -23,7 +23,7 @@ import org.chancery.ledger.Sha256;
 
 /**
  * Counts a citizen's report about a known place. Each place has one entity of the step's type, whose reading is the
- * number of recent reports. The twin keeps only the time of each and a hash of its job: no person, case or text.
+ * number of recent reports. The twin keeps only the time of each and a hash of its case number: no person or text.
  * Thread-safe.
  */
 final class PublicReportHandler {
@@ -46,8 +46,7 @@ final class PublicReportHandler {
 
     /**
      * Takes the place's key from the step's only input, and sets {@code located} to whether the twin knows it. Sets
-     * {@code attended} if the place has an open case, or this is its first recent report, whose alert will open one. An
-     * alert that has had a case waits before it opens another, so any other report needs a person.
+     * {@code attended} if the place has an open case. A case counts once, so it may ask again.
      */
     synchronized Map<String, Object> count(TwinJobContext context) {
         String typeName = context.property("reportType");
@@ -61,20 +60,19 @@ final class PublicReportHandler {
         Optional<CityEntity> place = city.entity(
                         CityVocabulary.idFromKey(type.observes().getFirst(), key))
                 .filter(known -> !readModel.isPersonal(known.id()));
-        Optional<Boolean> attended = place.map(known -> {
+        place.ifPresent(known -> {
             CityEntity counter = CityEntity.of(typeName, CityVocabulary.encodeKey(key))
                     .withName(known.name("zh-CN"), known.name("en"))
                     .withLinks(CityVocabulary.OBSERVES, List.of(known.id()));
-            return append(counter, type.shown(), context) == 1 || hasOpenCase.test(known.id());
+            append(counter, type.shown(), context);
         });
-        return Map.of("located", place.isPresent(), "attended", attended.orElse(false));
+        return Map.of("located", place.isPresent(), "attended", place.map(CityEntity::id).filter(hasOpenCase).isPresent());
     }
 
-    /** @return the number of recent reports */
-    private int append(CityEntity counter, String attribute, TwinJobContext context) {
+    private void append(CityEntity counter, String attribute, TwinJobContext context) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         Instant oldest = now.minus(context.duration("window"));
-        String job = " " + Sha256.base64Url(context.job().id());
+        String report = " " + Sha256.base64Url(context.caseNumber());
         List<String> recent = readModel
                 .document(COLLECTION, counter.id())
                 .orElse("")
@@ -82,10 +80,10 @@ final class PublicReportHandler {
                 .filter(line ->
                         Instant.parse(line.substring(0, line.indexOf(' '))).isAfter(oldest))
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (recent.stream().anyMatch(line -> line.endsWith(job))) {
-            return recent.size(); // a repeated job
+        if (recent.stream().anyMatch(line -> line.endsWith(report))) {
+            return;
         }
-        recent.add(now.truncatedTo(ChronoUnit.MINUTES) + job);
+        recent.add(now.truncatedTo(ChronoUnit.MINUTES) + report);
         List<String> kept = recent.subList(Math.max(0, recent.size() - MAX_COUNT), recent.size());
         journal.append(List.of(
                 new TwinEvent.EntityUpserted(counter),
@@ -97,6 +95,5 @@ final class PublicReportHandler {
                         (double) kept.size(),
                         ReceiptReading.UNSIGNED,
                         ReadingQuality.TRUSTED)));
-        return kept.size();
     }
 }

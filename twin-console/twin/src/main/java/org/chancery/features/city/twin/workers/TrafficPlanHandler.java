@@ -1,5 +1,7 @@
 package org.chancery.features.city.twin.workers;
 
+import org.chancery.features.city.planning.TrafficForecast;
+import org.chancery.features.city.planning.TurningCounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -36,6 +38,7 @@ import org.chancery.features.city.twin.workers.DeviceCommandIssuer.DesiredSettin
 record TrafficPlanHandler(
         TrafficForecastService forecasts,
         TwinReadModel readModel,
+        CaseSubjectLocks locks,
         DeviceCommandIssuer commands,
         Clock clock,
         ZoneId zone) {
@@ -64,6 +67,12 @@ record TrafficPlanHandler(
 
     /** Sends nothing if the period is over, the model's files have changed, or another case's plan is in force. */
     synchronized Map<String, Object> apply(TwinJobContext context) {
+        String service = locks.requireService(context);
+        Instant until = period(context).until();
+        if (readModel.now().domains().reading(CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME).filter(it -> it.setBy().equals(service)).isEmpty()
+                || until.isAfter(clock.instant().plusSeconds(TurningCounts.MAX_PERIOD_SECONDS))) {
+            throw new IllegalStateException("only traffic relief may command signals, for up to four hours");
+        }
         TrafficModel model = loadModel();
         ForecastDocument forecast = forecasts
                 .find(Actor.TWIN, context.requireText("forecastHash"))
@@ -72,9 +81,11 @@ record TrafficPlanHandler(
         if (!forecast.modelHashes().equals(model.fileHashes())) {
             return commands.recordRefusal(context, "model-changed", "");
         }
-        TrafficPlan plan = forecast.findAlternative(context.requireText("planHash"))
-                .orElseThrow(() -> new IllegalStateException("the forecast does not hold this case's plan"))
-                .plan();
+        TrafficPlan plan = forecast.forecast()
+                .recommended()
+                .map(TrafficForecast.Alternative::plan)
+                .filter(proposed -> proposed.hash().equals(context.requireText("planHash")))
+                .orElseThrow(() -> new IllegalStateException("the forecast does not propose this case's plan"));
         new SignalPlanValidator(model.network()).requireSafe(plan);
         if (!model.findDiversions(readModel.now()).containsAll(plan.diversions())) {
             return commands.recordRefusal(context, "diversion-changed", "");
@@ -86,7 +97,6 @@ record TrafficPlanHandler(
         if (rival.isPresent()) {
             return commands.recordRefusal(context, "other-plan", rival.get());
         }
-        Instant until = period(context).until();
         List<DesiredSetting> settings = until.isAfter(clock.instant()) ? toSettings(plan, model, until) : List.of();
         return commands.recordResults(context, commands.issue(context, settings), false);
     }
@@ -158,6 +168,7 @@ record TrafficPlanHandler(
                 .stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
+                .filter(until -> until.minus(length.dividedBy(4)).isBefore(clock.instant())) // not one that was cut short
                 .sorted()
                 .map(until -> ReadingWindow.before(until, length))
                 .toList();
@@ -171,8 +182,10 @@ record TrafficPlanHandler(
                 TwinJobContext.round(effect.map(PlanEffect::bestChange).orElse(0.0)),
                 "worstMeasured",
                 TwinJobContext.round(effect.map(PlanEffect::worstChange).orElse(0.0))));
-        effect.ifPresent(it ->
-                variables.putAll(TwinJobContext.effectVariables(CityVocabulary.ROAD_TIME, it.without(), it.with())));
+        List.of("effectOf", "effectBefore", "effectAfter").forEach(name -> variables.put(name, null));
+        effect.filter(it -> it.complete() || it.bestChange() > 0)
+                .ifPresent(it -> variables.putAll(
+                        TwinJobContext.effectVariables(CityVocabulary.ROAD_TIME, it.without(), it.with())));
         return variables;
     }
 

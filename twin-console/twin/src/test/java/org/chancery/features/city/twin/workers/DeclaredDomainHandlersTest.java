@@ -77,7 +77,6 @@ class DeclaredDomainHandlersTest {
                 twin.readModel(),
                 new CaseSubjectLocks(twin.journal(), twin.readModel(), cases),
                 new DeviceCommandIssuer(twin.journal(), twin.readModel(), commands),
-                cases,
                 clock);
     }
 
@@ -119,6 +118,14 @@ class DeclaredDomainHandlersTest {
         assertThat(devices.read(job("FLD-1", READ)))
                 .containsEntry("measured", false)
                 .containsEntry("highest", 0.0);
+    }
+
+    @Test
+    void barrierThatWasMarkedPersonalDoesNotCountAsClosed() {
+        install("Barrier", "east");
+        twin.describe(List.of(install("Barrier", "west").withProperty(CityVocabulary.PERSONAL, true)));
+
+        assertThat(devices.command(close("FLD-1"))).containsEntry("applied", false);
     }
 
     @Test
@@ -165,12 +172,9 @@ class DeclaredDomainHandlersTest {
                 .doesNotContain("FLR-");
 
         clock.set(NOW.plus(Duration.ofMinutes(31)));
-        assertThat(reports.count(report("FLR-4", "u"))).containsEntry("attended", true);
+        assertThat(reports.count(report("FLR-4", "u"))).containsAllEntriesOf(Map.of("located", true, "attended", false));
         assertThat(twin.readModel().now().reported(counter).get("floodReports").value())
                 .isEqualTo(1.0);
-        assertThat(reports.count(report("FLR-5", "u")))
-                .as("after the first report's case has ended")
-                .containsAllEntriesOf(Map.of("located", true, "attended", false));
     }
 
     private CityEntity install(String type, String name) {
