@@ -284,6 +284,20 @@ class AlertServiceTest {
         alerts.openCase(TWIN, silenced, "");
     }
 
+    @Test
+    void silenceNeitherStopsTheCaseOfAMostUrgentAlertNorOutlastsIt() {
+        String first = alerts.raise(TWIN, breach("urn:underpass", 1));
+        alerts.silence(WANG, first, fromNow(Duration.ofDays(7)), REASON);
+
+        alerts.openCase(TWIN, first, "");
+        alerts.clear(TWIN, first, true);
+        String next = alerts.raise(TWIN, breach("urn:underpass", 1));
+
+        assertThat(alerts.get(WANG, first).caseNumber()).isPresent();
+        assertThat(alerts.get(WANG, next).state()).isEqualTo(State.RAISED);
+        alerts.clear(TWIN, next, true);
+    }
+
     private static boolean tryOpenCase(String id) {
         try {
             alerts.openCase(WANG, id, REASON);
