@@ -159,7 +159,8 @@ final class DomainValidator {
         String path = "layers." + name;
         requireOptional(layer.attribute(), numbers(), path + ".attribute");
         requireOptional(layer.districtsCount(), visible.all().types().keySet(), path + ".districtsCount");
-        requireAscending(layer.limits(), path + ".limits");
+        List<Double> severities = layer.limits().stream().map(layer::severity).toList();
+        require(severities.equals(severities.stream().distinct().sorted().toList()), path + ".limits", "domain.limits", "");
         require(
                 layer.attribute().isEmpty()
                         ? layer.limits().isEmpty()

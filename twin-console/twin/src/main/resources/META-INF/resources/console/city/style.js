@@ -81,6 +81,7 @@ function vectorLayers(c, flat) {
     layer('parks', 'fill', 'base', ['all', is('Park'), shaped('Polygon')], { 'fill-color': c['map-park'], 'fill-antialias': false }),
     layer('water', 'fill', 'base', ['all', is('Water'), shaped('Polygon')], { 'fill-color': c['map-water'], 'fill-antialias': false }),
     layer('rivers', 'line', 'base', ['all', is('Water'), shaped('LineString')], { 'line-color': c['map-water'], 'line-width': sized(4) }),
+    layer('walkways', 'line', 'base', is('Walkway'), { 'line-color': c['map-road'], 'line-width': sized(3.4) }, round),
     layer('railways', 'line', 'base', is('Railway'), { 'line-color': c['map-railway'], 'line-width': sized(1) }),
     layer('sleepers', 'line', 'base', is('Railway'), { 'line-color': c['map-railway'], 'line-width': sized(3), 'line-dasharray': [0.25, 3] }),
     layer('areas', 'fill', 'layer', shaped('Polygon'), {

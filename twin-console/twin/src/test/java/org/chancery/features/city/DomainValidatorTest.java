@@ -33,7 +33,8 @@ class DomainValidatorTest {
             flooding.domain | "source": "device",     | ''                      | domain.source     | types.WaterGauge
             flooding.domain | "source": "device"      | "source": "ngsi-ld"     | schema.misplaced  | types.WaterGauge.attributes.waterDepth.quality
             flooding.domain | "max": 2000             | "max": 0                | domain.order      | attributes.waterDepth.max
-            flooding.domain | [4.9, 14.9, 30]         | [14.9, 4.9, 30]         | domain.order      | layers.flooding.limits
+            flooding.domain | [4.9, 14.9, 30]         | [14.9, 4.9, 30]         | domain.limits     | layers.flooding.limits
+            flooding.domain | [4.9, 14.9, 30]         | [1, 2, 3], "lowIsWorse": true | domain.limits | layers.flooding.limits
             flooding.domain | [4.9, 14.9, 30]         | [4.9, 30]               | domain.grades     | layers.flooding.grades
             flooding.domain | "street-flooded"        | "silent"                | domain.taken      | alerts.silent
             flooding.domain | ["waterDepth"]          | ["pm25"]                | domain.unknown    | alerts.street-flooded.attributes

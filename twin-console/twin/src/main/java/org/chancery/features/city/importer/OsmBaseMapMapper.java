@@ -30,7 +30,7 @@ import org.openstreetmap.osmosis.core.domain.v0_6.Entity;
 import org.openstreetmap.osmosis.core.domain.v0_6.Relation;
 import org.openstreetmap.osmosis.core.domain.v0_6.Way;
 
-/** Maps OpenStreetMap's boundaries, water, parks and railways to entities. */
+/** Maps OpenStreetMap's boundaries, water, parks, railways and walkways to entities. */
 final class OsmBaseMapMapper {
 
     /** Lower levels are countries and provinces (wiki.openstreetmap.org/wiki/Key:admin_level). */
@@ -217,6 +217,10 @@ final class OsmBaseMapMapper {
         }
         if (tag(element, "railway").matches("rail|light_rail|narrow_gauge|monorail|subway|tram")) {
             return Optional.of(CityVocabulary.RAILWAY);
+        }
+        if (tag(element, "highway").matches("pedestrian|service|footway|cycleway|path|steps|track")
+                && !tag(element, "name").isEmpty()) {
+            return Optional.of(CityVocabulary.WALKWAY);
         }
         return tag(element, "waterway").matches("river|canal|stream")
                         && areaType(element).isEmpty()

@@ -208,6 +208,8 @@ public record CityDomain(
     public enum Statistic {
         @JsonProperty("mean")
         MEAN,
+        @JsonProperty("min")
+        MIN,
         @JsonProperty("max")
         MAX,
         @JsonProperty("sum")
@@ -218,6 +220,7 @@ public record CityDomain(
             var all = values.stream().mapToDouble(Double::doubleValue).summaryStatistics();
             return switch (this) {
                 case MEAN -> all.getAverage();
+                case MIN -> all.getMin();
                 case MAX -> all.getMax();
                 case SUM -> all.getSum();
             };
@@ -228,6 +231,7 @@ public record CityDomain(
      * A layer of the map.
      *
      * @param limits the highest value of the attribute in each grade but the last; only for display
+     * @param lowIsWorse whether the grades go from high values to low ones, so that the limits are their lowest values
      * @param ungraded the name for what is not measured
      * @param combine gives the value of a place or district from those of its devices
      * @param districts the heading of the chart that compares districts
@@ -243,11 +247,17 @@ public record CityDomain(
             Optional<Statistic> combine,
             Optional<Text> districts,
             String districtsCount,
+            boolean lowIsWorse,
             boolean neutralColours,
             boolean showValues,
             boolean hideIfEmpty) {
         public Layer {
             requireNonNull(label);
+        }
+
+        /** Returns a number that is greater for a worse value. */
+        public double severity(double value) {
+            return lowIsWorse ? -value : value;
         }
 
         /** @param values not empty */

@@ -67,6 +67,9 @@ public final class CityVocabulary {
 
     public static final String RAILWAY = "Railway";
 
+    /** A named street or path without through traffic, such as a pedestrian street. No route uses it. */
+    public static final String WALKWAY = "Walkway";
+
     // Static attributes
 
     public static final String NAME = "name";

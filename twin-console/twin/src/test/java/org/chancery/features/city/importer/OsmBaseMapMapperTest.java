@@ -21,16 +21,18 @@ class OsmBaseMapMapperTest {
     private static final int MISSING = 999;
 
     @Test
-    void waterParksAndRailwaysAboveGroundAreImportedWithTheirNames() {
+    void waterParksRailwaysAboveGroundAndNamedWalkwaysAreImportedWithTheirNames() {
         ImportRows rows = read(
                 way(2, "natural=water name=Pond", 155, 165, 166, 155),
                 way(3, "leisure=park name=Green", 122, 132, 133, 122),
                 way(4, "waterway=river", 170, 179),
                 way(5, "railway=rail", 180, 189, MISSING),
                 way(6, "railway=subway tunnel=yes", 140, 149),
-                way(7, "railway=abandoned", 130, 139));
+                way(7, "railway=abandoned", 130, 139),
+                way(8, "highway=pedestrian name=Mall", 120, 129),
+                way(9, "highway=footway", 110, 119));
 
-        assertThat(imported(rows)).containsExactly("Water Pond", "Park Green", "Water osm-w4", "Railway osm-w5");
+        assertThat(imported(rows)).containsExactly("Water Pond", "Park Green", "Water osm-w4", "Railway osm-w5", "Walkway Mall");
         assertThat(skipped(rows)).isEmpty();
     }
 

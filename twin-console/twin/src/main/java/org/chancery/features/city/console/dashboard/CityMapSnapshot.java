@@ -53,8 +53,8 @@ final class CityMapSnapshot {
     /** @param devices number of devices, excluding withheld ones */
     record Totals(long devices, long silent, long suspect, Optional<Instant> newest) {}
 
-    /** @param highest the feature with the highest value */
-    record FigureValue(double value, MapFeature highest) {}
+    /** @param extreme the feature with the highest value, or the lowest for a minimum */
+    record FigureValue(double value, MapFeature extreme) {}
 
     private final CityDomains domains;
     private final CityState state;
@@ -144,11 +144,11 @@ final class CityMapSnapshot {
                                     .stream())
                     .toList();
             return values.stream()
-                    .max(Comparator.comparing(FigureValue::value))
-                    .map(highest -> new FigureValue(
+                    .max(Comparator.comparing(it -> figure.statistic() == CityDomain.Statistic.MIN ? -it.value() : it.value()))
+                    .map(first -> new FigureValue(
                             figure.statistic()
                                     .of(values.stream().map(FigureValue::value).toList()),
-                            highest.highest()));
+                            first.extreme()));
         });
     }
 

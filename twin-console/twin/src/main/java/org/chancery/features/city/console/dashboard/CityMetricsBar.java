@@ -112,8 +112,8 @@ class CityMetricsBar extends DiffingContainer {
     private static Tile declared(CityViewModel view, CityDomain.Figure figure) {
         CityFormatter formatter = view.formatter();
         Optional<CityMapSnapshot.FigureValue> found = view.snapshot().figure(figure);
-        Optional<MapFeature> highest = found.map(CityMapSnapshot.FigureValue::highest)
-                .filter(_ -> figure.statistic() == CityDomain.Statistic.MAX);
+        Optional<MapFeature> extreme = found.map(CityMapSnapshot.FigureValue::extreme)
+                .filter(_ -> figure.statistic() == CityDomain.Statistic.MAX || figure.statistic() == CityDomain.Statistic.MIN);
         Optional<CityDomain.Text> thousands = figure.thousands()
                 .filter(_ -> found.filter(it -> it.value() >= 1000).isPresent());
         String amount = found.map(it ->
@@ -122,7 +122,7 @@ class CityMetricsBar extends DiffingContainer {
         String unit = thousands.map(formatter::text).orElse(formatter.unit(figure.attribute()));
         String note = figure.note()
                 .map(formatter::text)
-                .or(() -> highest.map(formatter::name))
+                .or(() -> extreme.map(formatter::name))
                 .orElse("");
         long worst = note.contains("{0}")
                 ? view.snapshot()
@@ -137,7 +137,7 @@ class CityMetricsBar extends DiffingContainer {
                 unit.isEmpty() ? formatter.attribute(figure.attribute()) : unit,
                 note.replace("{0}", formatter.number(worst)),
                 worst > 0
-                        || highest.filter(feature -> feature.grade() == ConditionGrade.HIGHEST)
+                        || extreme.filter(feature -> feature.grade() == ConditionGrade.HIGHEST)
                                 .isPresent());
     }
 

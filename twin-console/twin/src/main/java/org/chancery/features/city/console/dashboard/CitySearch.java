@@ -49,7 +49,7 @@ final class CitySearch {
                 .sorted(Comparator.comparing(
                         feature -> feature.entity().name(language).length()))
                 .forEach(feature -> {
-                    if (!feature.hasType(CityVocabulary.ROAD)) {
+                    if (!feature.isStreet()) {
                         (isEquipment(feature, snapshot.domains()) ? result.devices() : result.places()).add(feature);
                     } else if (streetNames.add(feature.entity().name(language))) {
                         result.streets().add(feature);

@@ -13,7 +13,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.TwinReadModel;
 
-/** The video wall's trends: for each of a few layers, the last hours of the sensors that now read highest. */
+/** The video wall's trends: for each of a few layers, the last hours of the sensors that now read worst. */
 class CityTrendsPanel extends Div {
 
     private static final int MAX_TRENDS = 3;
@@ -55,26 +55,26 @@ class CityTrendsPanel extends Div {
         CityFormatter formatter = view.formatter();
         String attribute = view.layer(layer).attribute();
         Instant until = view.situation().time().plusMillis(1);
-        List<MapFeature> highest = sensors(view, layer)
-                .sorted(Comparator.comparing(sensor -> -sensor.trustedValue().orElseThrow()))
+        List<MapFeature> worst = sensors(view, layer)
+                .sorted(Comparator.comparing(sensor -> -view.layer(layer).severity(sensor.trustedValue().orElseThrow())))
                 .limit(MAX_SENSORS)
                 .toList();
         heading.show(
                 new H2(view.t("city.trend", formatter.attribute(attribute), HOURS)),
                 Widgets.hint(
-                        highest.isEmpty()
+                        worst.isEmpty()
                                 ? view.t("city.grade.silent")
                                 : view.t(
-                                        "city.trend.highest",
+                                        view.layer(layer).lowIsWorse() ? "city.trend.lowest" : "city.trend.highest",
                                         formatter.value(
                                                 attribute,
-                                                highest.getFirst()
+                                                worst.getFirst()
                                                         .trustedValue()
                                                         .orElseThrow()))));
         chart.showLines(
                 formatter,
                 formatter.unit(attribute),
-                highest.stream()
+                worst.stream()
                         .map(sensor -> CityChart.Series.of(
                                 formatter.name(sensor),
                                 readModel.readings(

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import org.chancery.features.city.twin.CityDomain;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,8 +18,8 @@ enum ConditionGrade {
     PLAIN;
 
     /** These thresholds are only for display; the decision tables determine when to act. */
-    static ConditionGrade of(double value, List<Double> limits) {
-        return values()[(int) limits.stream().filter(limit -> value > limit).count()];
+    static ConditionGrade of(double value, CityDomain.Layer layer) {
+        return values()[(int) layer.limits().stream().filter(limit -> layer.severity(value) > layer.severity(limit)).count()];
     }
 
     /** Returns the code used by style.js and city-map.css. */

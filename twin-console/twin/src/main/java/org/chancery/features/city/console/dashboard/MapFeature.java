@@ -32,6 +32,10 @@ record MapFeature(
         return entity.type();
     }
 
+    boolean isStreet() {
+        return hasType(CityVocabulary.ROAD) || hasType(CityVocabulary.WALKWAY);
+    }
+
     boolean hasType(String type) {
         return entity.type().equals(type);
     }

@@ -99,7 +99,7 @@ final class MapFeatureGrader {
                 trusted.stream().map(one -> one.trustedValue().orElseThrow()).toList());
         Instant at = trusted.getFirst().amount().orElseThrow().at();
         return feature.withGrade(
-                ConditionGrade.of(value, layer.limits()),
+                ConditionGrade.of(value, layer),
                 Optional.of(new MapFeature.Metric(layer.attribute(), value, at)));
     }
 
@@ -151,7 +151,7 @@ final class MapFeatureGrader {
         }
         return measuringLayer(entity.type())
                 .flatMap(layer ->
-                        main.flatMap(SensorReading::number).map(value -> ConditionGrade.of(value, layer.limits())))
+                        main.flatMap(SensorReading::number).map(value -> ConditionGrade.of(value, layer)))
                 .orElse(ConditionGrade.PLAIN);
     }
 

@@ -63,8 +63,8 @@ class StreetPanel extends CityDetailPanel {
     private static List<MapFeature> roads(CityViewModel view) {
         return view.snapshot().feature(view.location().get(Param.STREET)).map(view.formatter()::name).stream()
                 .flatMap(name -> view.snapshot()
-                        .ofType(CityVocabulary.ROAD)
-                        .filter(road -> road.place().isPresent()
+                        .features()
+                        .filter(road -> road.isStreet() && road.place().isPresent()
                                 && view.formatter().name(road).equals(name)))
                 .limit(MAX_ROADS)
                 .sorted(Comparator.comparingDouble(

@@ -45,7 +45,8 @@ public final class NgsiVocabulary {
             CityVocabulary.LICENCE,
             CityVocabulary.WATER,
             CityVocabulary.PARK,
-            CityVocabulary.RAILWAY);
+            CityVocabulary.RAILWAY,
+            CityVocabulary.WALKWAY);
 
     /** The reported attributes that are terms of the published JSON-LD context. A new one would rename stored data. */
     public static final Set<String> READINGS = Set.of(

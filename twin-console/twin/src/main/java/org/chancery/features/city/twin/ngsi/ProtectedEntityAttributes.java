@@ -23,7 +23,8 @@ final class ProtectedEntityAttributes {
             CityVocabulary.COMPANY,
             CityVocabulary.WATER,
             CityVocabulary.PARK,
-            CityVocabulary.RAILWAY);
+            CityVocabulary.RAILWAY,
+            CityVocabulary.WALKWAY);
 
     /** An entity of any type is part of the topology if it has one of these. */
     private static final List<String> MARKER_ATTRIBUTES =

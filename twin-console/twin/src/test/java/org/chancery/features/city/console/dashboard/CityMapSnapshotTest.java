@@ -139,7 +139,7 @@ class CityMapSnapshotTest {
         assertThat(snapshot(NOW).inLayer("air"))
                 .map(MapFeature::grade)
                 .containsExactly(ConditionGrade.HIGHEST, ConditionGrade.HIGHEST);
-        assertThat(figure("air").map(value -> value.highest().id())).contains(district.id());
+        assertThat(figure("air").map(value -> value.extreme().id())).contains(district.id());
         assertThat(figure("power").orElseThrow().value()).isEqualTo(12);
         assertThat(List.of(totals.devices(), totals.silent(), totals.suspect())).containsExactly(4L, 1L, 1L);
     }
