@@ -160,7 +160,11 @@ final class DomainValidator {
         requireOptional(layer.attribute(), numbers(), path + ".attribute");
         requireOptional(layer.districtsCount(), visible.all().types().keySet(), path + ".districtsCount");
         List<Double> severities = layer.limits().stream().map(layer::severity).toList();
-        require(severities.equals(severities.stream().distinct().sorted().toList()), path + ".limits", "domain.limits", "");
+        require(
+                severities.equals(severities.stream().distinct().sorted().toList()),
+                path + ".limits",
+                "domain.limits",
+                "");
         require(
                 layer.attribute().isEmpty()
                         ? layer.limits().isEmpty()

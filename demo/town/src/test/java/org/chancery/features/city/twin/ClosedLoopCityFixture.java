@@ -100,7 +100,7 @@ final class ClosedLoopCityFixture implements AutoCloseable {
     void awaitIdle() {
         await().atMost(FORECAST_TIMEOUT)
                 .pollInSameThread()
-                .pollInterval(Duration.ofMillis(20))
+                .pollInterval((count, _) -> Duration.ofMillis(Math.min(10L * count, 1_000)))
                 .until(() -> {
                     List<DeviceCommand> open = commands().stream()
                             .filter(command -> !command.stage().isFinal())

@@ -305,7 +305,9 @@ final class DefaultAlertService implements AlertService {
             history.caseNumber().filter(number -> !canReopen).ifPresent(number -> {
                 throw new AlreadyDone("alert.has-case", Map.of("case", number));
             });
-            if (automatic && history.activeSilence(recorder.now()).isPresent() && history.toAlert(recorder.now()).priority() > 1) {
+            if (automatic
+                    && history.activeSilence(recorder.now()).isPresent()
+                    && history.toAlert(recorder.now()).priority() > 1) {
                 throw new NotPermitted("alert.silenced", Map.of());
             }
             if (history.isCleared() && !history.audience().equals(Audience.CITY)) {

@@ -136,7 +136,9 @@ final class DemandModel {
         Files.writeString(
                 directory.resolve("log.xml"), "<additional><edgeData id='all' file='roads.xml'/></additional>");
         List<Run> runs = new ArrayList<>();
-        for (int seed = 1; seed <= SEEDS && (runs.isEmpty() || runs.getFirst().trips.seconds() <= maxSeconds); seed++) {
+        for (int seed = 1;
+                seed <= SEEDS && (runs.isEmpty() || runs.getFirst().trips.seconds() <= maxSeconds);
+                seed++) {
             run(plan, seed, ",log.xml");
             SortedMap<String, RoadLoad> roads = new TreeMap<>();
             SumoXml.read(directory.resolve("roads.xml"), (name, edge) -> {

@@ -1,10 +1,8 @@
 package org.chancery.features.city.traffic;
 
 import java.util.List;
-import java.util.Optional;
 import org.chancery.features.city.planning.Obstruction;
 import org.chancery.features.city.planning.TrafficForecast;
-import org.chancery.features.city.planning.TrafficForecast.Alternative;
 import org.chancery.features.city.twin.ReadingWindow;
 import tools.jackson.databind.json.JsonMapper;
 

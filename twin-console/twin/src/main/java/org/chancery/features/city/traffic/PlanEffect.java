@@ -1,6 +1,5 @@
 package org.chancery.features.city.traffic;
 
-import java.util.stream.Collectors;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.chancery.features.city.traffic.TrafficHistory.RoadTraffic;
@@ -68,7 +68,8 @@ public record PlanEffect(double without, double with, int comparable, double mar
         Set<String> roads = others.stream()
                 .flatMap(period -> period.keySet().stream())
                 .distinct()
-                .filter(road -> others.stream().filter(it -> it.containsKey(road)).count() >= MIN_PRESENCE * others.size())
+                .filter(road ->
+                        others.stream().filter(it -> it.containsKey(road)).count() >= MIN_PRESENCE * others.size())
                 .collect(Collectors.toCollection(HashSet::new));
         boolean complete = !roads.removeIf(road -> !with.stream().allMatch(period -> period.containsKey(road)));
         ToDoubleFunction<Map<String, RoadTraffic>> flow = period ->
@@ -93,7 +94,8 @@ public record PlanEffect(double without, double with, int comparable, double mar
         double variance = (sumOfSquares(planned) + sumOfSquares(unplanned)) / freedom;
         double error = Math.sqrt(variance * (1.0 / planned.length + 1.0 / unplanned.length));
         double quantile = T_QUANTILES[Math.min(freedom - 2, T_QUANTILES.length - 1)];
-        return Optional.of(new PlanEffect(mean(unplanned), mean(planned), unplanned.length, quantile * error, complete));
+        return Optional.of(
+                new PlanEffect(mean(unplanned), mean(planned), unplanned.length, quantile * error, complete));
     }
 
     /** Returns the most favourable change that the measurements allow, in percent. A gain is negative. */

@@ -1,6 +1,5 @@
 package org.chancery.features.city.traffic;
 
-import java.util.concurrent.Semaphore;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;

@@ -1,6 +1,5 @@
 package org.chancery.features.city.traffic;
 
-import java.util.stream.Collectors;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.planning.Turn;
 import org.chancery.features.city.planning.TurningCounts;
@@ -113,10 +113,13 @@ public record TrafficHistory(TrafficModel model, TwinReadModel readModel) {
             OptionalDouble seconds = window.mean(readModel, detector, CityVocabulary.TRAVEL_TIME);
             if (flow.isPresent() && seconds.isPresent()) {
                 double withDisputed = window.readings(readModel, detector.id(), CityVocabulary.TRAVEL_TIME).stream()
-                        .filter(it -> it.quality() == ReadingQuality.TRUSTED || it.quality() == ReadingQuality.NEIGHBOURS_DISAGREE)
+                        .filter(it -> it.quality() == ReadingQuality.TRUSTED
+                                || it.quality() == ReadingQuality.NEIGHBOURS_DISAGREE)
                         .flatMap(reading -> reading.number().stream())
                         .collect(Collectors.averagingDouble(Double::doubleValue));
-                roads.put(detector.id(), new RoadTraffic(flow.getAsDouble(), Math.max(seconds.getAsDouble(), withDisputed)));
+                roads.put(
+                        detector.id(),
+                        new RoadTraffic(flow.getAsDouble(), Math.max(seconds.getAsDouble(), withDisputed)));
             }
         });
         return roads;

@@ -32,7 +32,8 @@ class OsmBaseMapMapperTest {
                 way(8, "highway=pedestrian name=Mall", 120, 129),
                 way(9, "highway=footway", 110, 119));
 
-        assertThat(imported(rows)).containsExactly("Water Pond", "Park Green", "Water osm-w4", "Railway osm-w5", "Walkway Mall");
+        assertThat(imported(rows))
+                .containsExactly("Water Pond", "Park Green", "Water osm-w4", "Railway osm-w5", "Walkway Mall");
         assertThat(skipped(rows)).isEmpty();
     }
 

@@ -39,7 +39,8 @@ class PlanEffectTest {
     void roadWithoutReadingsUnderThePlanLeavesItsGainUnproven() {
         Map<String, RoadTraffic> both = Map.of("main", new RoadTraffic(1_000, 50), "side", new RoadTraffic(100, 300));
 
-        PlanEffect effect = PlanEffect.compare(days(1_000, 40), List.of(both, both, both)).orElseThrow();
+        PlanEffect effect =
+                PlanEffect.compare(days(1_000, 40), List.of(both, both, both)).orElseThrow();
 
         assertThat(effect).isEqualTo(new PlanEffect(50, 40, 3, 0, false));
         assertThat(effect.worstChange()).isZero();

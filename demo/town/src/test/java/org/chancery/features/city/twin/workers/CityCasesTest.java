@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.console.ManuallySetClock;
@@ -173,7 +173,9 @@ class CityCasesTest {
 
         IntStream.range(0, 3).forEach(_ -> passMorning(120));
 
-        assertThat(engine.tasks().inbox(OPERATOR, number)).extracting(UserTaskService.Task::element).containsExactly("review");
+        assertThat(engine.tasks().inbox(OPERATOR, number))
+                .extracting(UserTaskService.Task::element)
+                .containsExactly("review");
         complete(OPERATOR, number, "review", Map.of("decision", "end", "decisionReason", "近期变慢"));
     }
 

@@ -1,7 +1,7 @@
 package org.chancery.features.city.twin.workers;
 
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
 
 import java.io.IOException;
@@ -58,7 +58,14 @@ class CityJobHandlersTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {CityCaseService.class},
                 (proxy, method, arguments) -> open.stream()
-                        .map(number -> new CityCase(number, number.equals("first") ? "ctt" : "cte", "", "", Instant.EPOCH, List.of(), Optional.empty()))
+                        .map(number -> new CityCase(
+                                number,
+                                number.equals("first") ? "ctt" : "cte",
+                                "",
+                                "",
+                                Instant.EPOCH,
+                                List.of(),
+                                Optional.empty()))
                         .toList());
         handlers = city.handlers(new CityServices(null, null, openCasesStub, null));
     }
@@ -131,11 +138,19 @@ class CityJobHandlersTest {
     @Test
     void noOtherServicePlanOrLongerPeriodReachesTheSignals() {
         Job order = orderJob();
-        String rejected = city.forecasts.find(Actor.TWIN, (String) order.variables().get("forecastHash")).orElseThrow()
-                .resultNow().forecast().alternatives().getLast().plan().hash();
+        String rejected = city.forecasts
+                .find(Actor.TWIN, (String) order.variables().get("forecastHash"))
+                .orElseThrow()
+                .resultNow()
+                .forecast()
+                .alternatives()
+                .getLast()
+                .plan()
+                .hash();
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> runJob(new Job("job", order.topic(), "second", "step", order.variables(), PROPERTIES)));
+                .isThrownBy(
+                        () -> runJob(new Job("job", order.topic(), "second", "step", order.variables(), PROPERTIES)));
         Map.of("planHash", rejected, "periodEnd", "2030-01-01T00:00Z").forEach((name, value) -> {
             Map<String, Object> variables = new HashMap<>(order.variables());
             variables.put(name, value);

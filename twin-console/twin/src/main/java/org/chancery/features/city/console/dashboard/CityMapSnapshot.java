@@ -144,7 +144,8 @@ final class CityMapSnapshot {
                                     .stream())
                     .toList();
             return values.stream()
-                    .max(Comparator.comparing(it -> figure.statistic() == CityDomain.Statistic.MIN ? -it.value() : it.value()))
+                    .max(Comparator.comparing(
+                            it -> figure.statistic() == CityDomain.Statistic.MIN ? -it.value() : it.value()))
                     .map(first -> new FigureValue(
                             figure.statistic()
                                     .of(values.stream().map(FigureValue::value).toList()),

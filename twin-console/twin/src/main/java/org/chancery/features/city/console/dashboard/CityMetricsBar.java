@@ -113,7 +113,8 @@ class CityMetricsBar extends DiffingContainer {
         CityFormatter formatter = view.formatter();
         Optional<CityMapSnapshot.FigureValue> found = view.snapshot().figure(figure);
         Optional<MapFeature> extreme = found.map(CityMapSnapshot.FigureValue::extreme)
-                .filter(_ -> figure.statistic() == CityDomain.Statistic.MAX || figure.statistic() == CityDomain.Statistic.MIN);
+                .filter(_ -> figure.statistic() == CityDomain.Statistic.MAX
+                        || figure.statistic() == CityDomain.Statistic.MIN);
         Optional<CityDomain.Text> thousands = figure.thousands()
                 .filter(_ -> found.filter(it -> it.value() >= 1000).isPresent());
         String amount = found.map(it ->

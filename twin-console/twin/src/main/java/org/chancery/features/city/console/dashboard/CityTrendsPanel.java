@@ -56,7 +56,8 @@ class CityTrendsPanel extends Div {
         String attribute = view.layer(layer).attribute();
         Instant until = view.situation().time().plusMillis(1);
         List<MapFeature> worst = sensors(view, layer)
-                .sorted(Comparator.comparing(sensor -> -view.layer(layer).severity(sensor.trustedValue().orElseThrow())))
+                .sorted(Comparator.comparing(sensor ->
+                        -view.layer(layer).severity(sensor.trustedValue().orElseThrow())))
                 .limit(MAX_SENSORS)
                 .toList();
         heading.show(
@@ -68,9 +69,7 @@ class CityTrendsPanel extends Div {
                                         view.layer(layer).lowIsWorse() ? "city.trend.lowest" : "city.trend.highest",
                                         formatter.value(
                                                 attribute,
-                                                worst.getFirst()
-                                                        .trustedValue()
-                                                        .orElseThrow()))));
+                                                worst.getFirst().trustedValue().orElseThrow()))));
         chart.showLines(
                 formatter,
                 formatter.unit(attribute),

@@ -1,8 +1,7 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.features.city.twin.CityDomain;
-import java.util.List;
 import java.util.Locale;
+import org.chancery.features.city.twin.CityDomain;
 
 /** An entity's condition, in the few levels that a map can distinguish. Each layer has its own labels. */
 enum ConditionGrade {
@@ -19,7 +18,10 @@ enum ConditionGrade {
 
     /** These thresholds are only for display; the decision tables determine when to act. */
     static ConditionGrade of(double value, CityDomain.Layer layer) {
-        return values()[(int) layer.limits().stream().filter(limit -> layer.severity(value) > layer.severity(limit)).count()];
+        return values()[
+                (int) layer.limits().stream()
+                        .filter(limit -> layer.severity(value) > layer.severity(limit))
+                        .count()];
     }
 
     /** Returns the code used by style.js and city-map.css. */

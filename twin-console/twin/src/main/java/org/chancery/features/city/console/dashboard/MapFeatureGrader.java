@@ -99,8 +99,7 @@ final class MapFeatureGrader {
                 trusted.stream().map(one -> one.trustedValue().orElseThrow()).toList());
         Instant at = trusted.getFirst().amount().orElseThrow().at();
         return feature.withGrade(
-                ConditionGrade.of(value, layer),
-                Optional.of(new MapFeature.Metric(layer.attribute(), value, at)));
+                ConditionGrade.of(value, layer), Optional.of(new MapFeature.Metric(layer.attribute(), value, at)));
     }
 
     /** Returns how long a reading counts as recent; empty for an entity that is not expected to report. */
@@ -150,8 +149,7 @@ final class MapFeatureGrader {
             return gradeFacility(reported, commands);
         }
         return measuringLayer(entity.type())
-                .flatMap(layer ->
-                        main.flatMap(SensorReading::number).map(value -> ConditionGrade.of(value, layer)))
+                .flatMap(layer -> main.flatMap(SensorReading::number).map(value -> ConditionGrade.of(value, layer)))
                 .orElse(ConditionGrade.PLAIN);
     }
 

@@ -14,8 +14,12 @@ import org.locationtech.jts.geom.GeometryFactory;
 /** Builds the names that the map writes along streets and rivers, and on districts, lakes and parks, as GeoJSON. */
 final class MapLabelBuilder {
 
-    private static final Set<String> TYPES =
-            Set.of(CityVocabulary.ROAD, CityVocabulary.WALKWAY, CityVocabulary.WATER, CityVocabulary.PARK, CityVocabulary.DISTRICT);
+    private static final Set<String> TYPES = Set.of(
+            CityVocabulary.ROAD,
+            CityVocabulary.WALKWAY,
+            CityVocabulary.WATER,
+            CityVocabulary.PARK,
+            CityVocabulary.DISTRICT);
 
     private record Label(String type, String name, int dimension) {}
 
@@ -42,7 +46,8 @@ final class MapLabelBuilder {
                 ? Stream.of(LineDissolver.dissolve(new GeometryFactory().buildGeometry(places)))
                 : places.stream()
                         .map(area -> area.contains(area.getCentroid()) ? area.getCentroid() : area.getInteriorPoint());
-        boolean minor = label.type().equals(CityVocabulary.WALKWAY) || label.type().equals(CityVocabulary.ROAD) && places.size() == 1; // named only at close range
+        boolean minor = label.type().equals(CityVocabulary.WALKWAY)
+                || label.type().equals(CityVocabulary.ROAD) && places.size() == 1; // named only at close range
         return anchors.map(anchor -> GeoJsonBuilder.feature(
                 Optional.of(anchor), Map.of("type", label.type(), "name", label.name(), "minor", minor)));
     }

@@ -64,7 +64,8 @@ class StreetPanel extends CityDetailPanel {
         return view.snapshot().feature(view.location().get(Param.STREET)).map(view.formatter()::name).stream()
                 .flatMap(name -> view.snapshot()
                         .features()
-                        .filter(road -> road.isStreet() && road.place().isPresent()
+                        .filter(road -> road.isStreet()
+                                && road.place().isPresent()
                                 && view.formatter().name(road).equals(name)))
                 .limit(MAX_ROADS)
                 .sorted(Comparator.comparingDouble(

@@ -56,7 +56,8 @@ final class CaseSubjectLocks {
     }
 
     boolean hasOpenCase(String subject) {
-        return cityCases.cases(Actor.TWIN, Optional.empty()).stream().anyMatch(open -> open.subject().equals(subject));
+        return cityCases.cases(Actor.TWIN, Optional.empty()).stream()
+                .anyMatch(open -> open.subject().equals(subject));
     }
 
     /** Returns a case's start time; empty if it has ended. */

@@ -43,8 +43,7 @@ public record CityJobHandlers(
         LegacyTrafficHandler legacy = new LegacyTrafficHandler(congestion, plans, issuer);
         AirQualityHandler air = new AirQualityHandler(readModel, locks, issuer, clock);
         EquipmentInspectionHandler equipment = new EquipmentInspectionHandler(readModel, locks, services, clock);
-        DeclaredDeviceHandler devices =
-                new DeclaredDeviceHandler(readModel, locks, issuer, clock);
+        DeclaredDeviceHandler devices = new DeclaredDeviceHandler(readModel, locks, issuer, clock);
         return List.of(
                 new NamedHandler("twin-congestion", congestion::read),
                 new NamedHandler("twin-forecast", new TrafficForecastHandler(forecasts, readModel)::forecast),
@@ -64,6 +63,7 @@ public record CityJobHandlers(
                 new NamedHandler("twin-device-check", equipment::check),
                 new NamedHandler("twin-readings", devices::read),
                 new NamedHandler("twin-command", devices::command),
-                new NamedHandler("twin-report", new PublicReportHandler(journal, readModel, locks::hasOpenCase, clock)::count));
+                new NamedHandler(
+                        "twin-report", new PublicReportHandler(journal, readModel, locks::hasOpenCase, clock)::count));
     }
 }

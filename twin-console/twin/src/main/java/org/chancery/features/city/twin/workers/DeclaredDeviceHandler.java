@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.features.city.twin.ReadingWindow;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,8 +7,6 @@ import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.chancery.engine.api.Actor;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
@@ -17,6 +14,7 @@ import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.features.city.twin.ReadingWindow;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinReadModel;
 
@@ -26,10 +24,7 @@ import org.chancery.features.city.twin.TwinReadModel;
  * the result then counts as incomplete.
  */
 record DeclaredDeviceHandler(
-        TwinReadModel readModel,
-        CaseSubjectLocks locks,
-        DeviceCommandIssuer commands,
-        Clock clock) {
+        TwinReadModel readModel, CaseSubjectLocks locks, DeviceCommandIssuer commands, Clock clock) {
 
     private static final int MAX_DEVICES = 50;
 
@@ -61,7 +56,9 @@ record DeclaredDeviceHandler(
                 "lowest",
                 measured ? values.getMin() : 0.0,
                 "reliable",
-                measured && devices.equals(all) && devices.stream().allMatch(device -> isReliable(device, attribute, window))));
+                measured
+                        && devices.equals(all)
+                        && devices.stream().allMatch(device -> isReliable(device, attribute, window))));
         readModel
                 .now()
                 .entity(context.subject())
@@ -110,12 +107,16 @@ record DeclaredDeviceHandler(
                         .map(device -> new DeviceCommandIssuer.DesiredSetting(device.id(), attribute, value, false))
                         .toList());
         Map<String, Object> variables = commands.recordResults(context, issued, false);
-        variables.put("applied", !issued.isEmpty() && devices.equals(all) && issued.stream().noneMatch(DeviceCommandIssuer::hasFailed));
+        variables.put(
+                "applied",
+                !issued.isEmpty() && devices.equals(all) && issued.stream().noneMatch(DeviceCommandIssuer::hasFailed));
         return variables;
     }
 
     private List<CityEntity> withoutHouseholds(List<CityEntity> devices) {
-        return devices.stream().filter(device -> !readModel.isPersonal(device.id())).toList();
+        return devices.stream()
+                .filter(device -> !readModel.isPersonal(device.id()))
+                .toList();
     }
 
     private List<CityEntity> findDevices(TwinJobContext context) {

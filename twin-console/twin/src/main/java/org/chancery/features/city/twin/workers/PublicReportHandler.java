@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import java.util.function.Predicate;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.features.city.twin.CityDomain;
 import org.chancery.features.city.twin.CityEntity;
@@ -66,7 +66,11 @@ final class PublicReportHandler {
                     .withLinks(CityVocabulary.OBSERVES, List.of(known.id()));
             append(counter, type.shown(), context);
         });
-        return Map.of("located", place.isPresent(), "attended", place.map(CityEntity::id).filter(hasOpenCase).isPresent());
+        return Map.of(
+                "located",
+                place.isPresent(),
+                "attended",
+                place.map(CityEntity::id).filter(hasOpenCase).isPresent());
     }
 
     private void append(CityEntity counter, String attribute, TwinJobContext context) {

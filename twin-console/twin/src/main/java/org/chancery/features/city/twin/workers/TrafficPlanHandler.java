@@ -1,7 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.features.city.planning.TrafficForecast;
-import org.chancery.features.city.planning.TurningCounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -17,7 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.features.city.planning.SignalPlanValidator;
+import org.chancery.features.city.planning.TrafficForecast;
 import org.chancery.features.city.planning.TrafficPlan;
+import org.chancery.features.city.planning.TurningCounts;
 import org.chancery.features.city.traffic.ForecastDocument;
 import org.chancery.features.city.traffic.PlanEffect;
 import org.chancery.features.city.traffic.TrafficForecastService;
@@ -69,7 +69,12 @@ record TrafficPlanHandler(
     synchronized Map<String, Object> apply(TwinJobContext context) {
         String service = locks.requireService(context);
         Instant until = period(context).until();
-        if (readModel.now().domains().reading(CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME).filter(it -> it.setBy().equals(service)).isEmpty()
+        if (readModel
+                        .now()
+                        .domains()
+                        .reading(CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME)
+                        .filter(it -> it.setBy().equals(service))
+                        .isEmpty()
                 || until.isAfter(clock.instant().plusSeconds(TurningCounts.MAX_PERIOD_SECONDS))) {
             throw new IllegalStateException("only traffic relief may command signals, for up to four hours");
         }
@@ -168,7 +173,8 @@ record TrafficPlanHandler(
                 .stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
-                .filter(until -> until.minus(length.dividedBy(4)).isBefore(clock.instant())) // not one that was cut short
+                .filter(until ->
+                        until.minus(length.dividedBy(4)).isBefore(clock.instant())) // not one that was cut short
                 .sorted()
                 .map(until -> ReadingWindow.before(until, length))
                 .toList();

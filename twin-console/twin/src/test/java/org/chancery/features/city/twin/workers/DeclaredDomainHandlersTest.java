@@ -172,7 +172,8 @@ class DeclaredDomainHandlersTest {
                 .doesNotContain("FLR-");
 
         clock.set(NOW.plus(Duration.ofMinutes(31)));
-        assertThat(reports.count(report("FLR-4", "u"))).containsAllEntriesOf(Map.of("located", true, "attended", false));
+        assertThat(reports.count(report("FLR-4", "u")))
+                .containsAllEntriesOf(Map.of("located", true, "attended", false));
         assertThat(twin.readModel().now().reported(counter).get("floodReports").value())
                 .isEqualTo(1.0);
     }
