@@ -30,7 +30,15 @@ find_jdk() {
 JAVA_HOME=$(find_jdk)
 export JAVA_HOME
 
-maven() { (cd "$root" && ./mvnw -B "$@"); }
+maven() { (cd "$root" && drop_deleted_pack_files && ./mvnw -B "$@"); }
+# Maven never removes its copy of a deleted resource, so the file would remain part of its pack.
+drop_deleted_pack_files() {
+  local copies=process-models/target/classes/org/chancery/packs file
+  [ -d "$copies" ] || return 0
+  find "$copies" -type f | while read -r file; do
+    [ -e "process-models/${file#"$copies"/}" ] || rm -f "$file" process-models/target/*.jar
+  done
+}
 
 # Prints the directories of a Maven module and of its modules at any depth, relative to the repository.
 list_modules() {

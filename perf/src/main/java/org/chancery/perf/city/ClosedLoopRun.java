@@ -20,6 +20,7 @@ import org.chancery.demo.town.SimulationSetup;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
@@ -58,6 +59,9 @@ final class ClosedLoopRun implements AutoCloseable {
     private static final Map<String, Map<String, Object>> ANSWERS = Map.of(
             "approve", Map.of("approval", "approve", "approvalReason", "As proposed"),
             "review", Map.of("decision", "keep", "decisionReason", "As proposed"));
+
+    /** On a busy machine, the voters may elect another leader. */
+    private static final RetryingClient RETRY = new RetryingClient(Duration.ofMinutes(2));
 
     /** A later report would count as late. */
     private static final int MAX_BATCH_SECONDS = 60;
@@ -172,7 +176,7 @@ final class ClosedLoopRun implements AutoCloseable {
         openCases("ctt")
                 .flatMap(open -> engine.tasks().inbox(OPERATOR, open.number()).stream())
                 .filter(task -> ANSWERS.containsKey(task.element()))
-                .forEach(task -> engine.tasks().complete(OPERATOR, task.id(), ANSWERS.get(task.element())));
+                .forEach(task -> RETRY.complete(engine.tasks(), OPERATOR, task.id(), ANSWERS.get(task.element())));
         awaitIdle();
     }
 

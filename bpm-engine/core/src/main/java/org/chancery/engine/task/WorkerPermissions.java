@@ -60,7 +60,8 @@ public final class WorkerPermissions {
     }
 
     boolean canLock(ExternalTaskEntity task) {
-        return task.getExecution(false) != null // null if completed concurrently
+        return task.getExecution(false) != null // either is null if the task was completed concurrently
+                && task.getExecution().getProcessInstance() != null
                 && covers(task)
                 && !new SeparationOfDutiesCheck(task.getExecution())
                         .excludes(task.getActivityId(), workScope.personId());

@@ -25,6 +25,9 @@ import org.chancery.features.city.twin.ReadingWindow;
  */
 public record PlanEffect(double without, double with, int comparable, double margin, boolean complete) {
 
+    /** The name under which a case publishes such an effect. */
+    public static final String METRIC = "roadTime";
+
     private static final Duration LOOKBACK = Duration.ofDays(28);
     private static final int MIN_COMPARABLE = 3;
 

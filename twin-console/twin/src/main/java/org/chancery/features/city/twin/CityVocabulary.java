@@ -177,9 +177,6 @@ public final class CityVocabulary {
     /** The vehicles that have left a road since the last report, by the SUMO id of the next edge: {@code east=12 north=3}. */
     public static final String TURNS = "turns";
 
-    /** The metric of a traffic plan's effect: the mean {@link #TRAVEL_TIME} of all vehicles, on all roads with a detector. */
-    public static final String ROAD_TIME = "roadTime";
-
     public static final String LONGITUDE = "longitude";
 
     public static final String LATITUDE = "latitude";

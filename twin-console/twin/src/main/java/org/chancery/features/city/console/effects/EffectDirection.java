@@ -2,6 +2,7 @@ package org.chancery.features.city.console.effects;
 
 import java.util.Set;
 import org.chancery.features.city.api.CityCaseService.Effect;
+import org.chancery.features.city.traffic.PlanEffect;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** The direction of a measured effect. */
@@ -13,7 +14,7 @@ enum EffectDirection {
     OTHER;
 
     private static final Set<String> LESS_IS_BETTER =
-            Set.of(CityVocabulary.ROAD_TIME, CityVocabulary.TRAVEL_TIME, CityVocabulary.AQI);
+            Set.of(PlanEffect.METRIC, CityVocabulary.TRAVEL_TIME, CityVocabulary.AQI);
     private static final Set<String> MORE_IS_BETTER = Set.of("trusted");
 
     /** The natural relative variation of readings from one quarter of an hour to the next. */

@@ -190,8 +190,8 @@ record TrafficPlanHandler(
                 TwinJobContext.round(effect.map(PlanEffect::worstChange).orElse(0.0))));
         List.of("effectOf", "effectBefore", "effectAfter").forEach(name -> variables.put(name, null));
         effect.filter(it -> it.complete() || it.bestChange() > 0)
-                .ifPresent(it -> variables.putAll(
-                        TwinJobContext.effectVariables(CityVocabulary.ROAD_TIME, it.without(), it.with())));
+                .ifPresent(it ->
+                        variables.putAll(TwinJobContext.effectVariables(PlanEffect.METRIC, it.without(), it.with())));
         return variables;
     }
 
