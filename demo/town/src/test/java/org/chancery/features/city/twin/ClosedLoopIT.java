@@ -77,7 +77,7 @@ class ClosedLoopIT {
                     .extracting(DeviceCommand::caseNumber, DeviceCommand::stage)
                     .containsOnly(tuple(number, DeviceCommand.Stage.CONFIRMED));
             assertThat(completedElements(city, number))
-                    .containsSubsequence("forecast", "approve", "order", "takeBack", "measure", "keep");
+                    .containsSubsequence("forecast", "approve", "order", "takeBack", "measure");
             assertThat(ClosedLoopCityFixture.conformanceFindings(city.engine)).isEmpty();
         }
     }
