@@ -39,6 +39,12 @@ public record TurningCounts(int interval, List<Count> counts) {
     /** No turn carries more in one interval. */
     public static final int MAX_VEHICLES = 3_000;
 
+    /**
+     * routeSampler.py optimises only while a count is unmet. Otherwise it keeps the short routes that it first drew,
+     * which begin or end on a road that is to be closed, and so hide the way round.
+     */
+    private static final String UNMET_COUNT = "<edgeRelation from=':none' to=':none' count='1'/>\n";
+
     private static final CSVFormat FORMAT = CSVFormat.DEFAULT
             .builder()
             .setHeader()
@@ -206,6 +212,6 @@ public record TurningCounts(int interval, List<Count> counts) {
                 .collect(Collectors.joining(
                         "",
                         SumoXml.format("<interval begin='%d' end='%d'>\n", start, start + seconds),
-                        "</interval>\n"));
+                        UNMET_COUNT + "</interval>\n"));
     }
 }
