@@ -42,8 +42,9 @@ public record TurningCounts(int interval, List<Count> counts) {
     /**
      * routeSampler.py optimises only while a count is unmet. Otherwise it keeps the short routes that it first drew,
      * which begin or end on a road that is to be closed, and so hide the way round.
+     * It splits a long interval into short ones and rounds their counts down, so a count of 1 would vanish.
      */
-    private static final String UNMET_COUNT = "<edgeRelation from=':none' to=':none' count='1'/>\n";
+    private static final String UNMET_COUNT = "<edgeRelation from=':none' to=':none' count='10'/>\n";
 
     private static final CSVFormat FORMAT = CSVFormat.DEFAULT
             .builder()
