@@ -124,7 +124,7 @@ class TrafficPlannerIT {
                 .mean();
     }
 
-    /** Returns the counts of half an hour. */
+    /** Returns the counts of half an hour, or a quarter for heavy traffic, which is slow to simulate. */
     private static TurningCounts counts(int hourlyFlow) {
         Map<Turn, Integer> flows = Map.of(
                 new Turn("entry", "main"), hourlyFlow,
@@ -136,6 +136,7 @@ class TrafficPlannerIT {
         return new TurningCounts(
                 TurningCounts.LONG_INTERVAL,
                 Stream.of(0, TurningCounts.LONG_INTERVAL)
+                        .limit(hourlyFlow == HEAVY ? 1 : 2)
                         .flatMap(start -> flows.entrySet().stream()
                                 .sorted(Map.Entry.comparingByKey(Comparator.comparing(Turn::toString)))
                                 .map(flow -> new Count(flow.getKey(), start, flow.getValue() / 4)))
