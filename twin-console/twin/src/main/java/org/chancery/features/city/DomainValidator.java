@@ -132,6 +132,11 @@ final class DomainValidator {
         type.observes()
                 .forEach(target -> requireKnown(target, visible.all().types().keySet(), path + ".observes"));
         requireService(type.service(), path + ".service");
+        require(
+                type.silentAfterMinutes().isEmpty() || type.isFrom(CityDomain.Source.DEVICE),
+                path + ".silentAfterMinutes",
+                "schema.misplaced",
+                "");
         require(type.source().isPresent() != type.attributes().isEmpty(), path, "domain.source", "");
         require(
                 !type.isFrom(CityDomain.Source.REPORTS)

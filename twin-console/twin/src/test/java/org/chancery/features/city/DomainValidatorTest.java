@@ -32,6 +32,7 @@ class DomainValidatorTest {
             flooding.domain | "layer": "facilities"   | "layer": "facility"     | domain.unknown    | types.Barrier.layer
             flooding.domain | "source": "device",     | ''                      | domain.source     | types.WaterGauge
             flooding.domain | "source": "device"      | "source": "ngsi-ld"     | schema.misplaced  | types.WaterGauge.attributes.waterDepth.quality
+            flooding.domain | "staleAfterMinutes"     | "silentAfterMinutes"    | schema.misplaced  | types.FloodReports.silentAfterMinutes
             flooding.domain | "max": 2000             | "max": 0                | domain.order      | attributes.waterDepth.max
             flooding.domain | [4.9, 14.9, 30]         | [14.9, 4.9, 30]         | domain.limits     | layers.flooding.limits
             flooding.domain | [4.9, 14.9, 30]         | [1, 2, 3], "lowIsWorse": true | domain.limits | layers.flooding.limits
@@ -41,6 +42,8 @@ class DomainValidatorTest {
             flooding.domain | "deepest", "flood       | "depth", "flood         | domain.unknown    | walls.flooding.figures
             fld-watch.dmn   | id="fld-watch"          | id="fld-rules"          | domain.table      | alerts.street-flooded
             fld-watch.dmn   | <text>15</text>         | <text>5</text>          | domain.table      | alerts.street-flooded
+            fld-watch.dmn   | <text>15</text>         | <text>2</text>          | domain.raises-low | alerts.street-flooded
+            flooding.domain | [4.9, 14.9, 30]         | [3, 2, 1], "lowIsWorse": true | domain.raises-high | alerts.street-flooded
             fld-watch.dmn   | <text>"WaterGauge"</    | <text>"Gauge"</         | domain.no-row     | alerts.street-flooded
             """)
     void mistakeIsReportedWithItsPlace(String file, String right, String wrong, String code, String path) {
@@ -67,6 +70,48 @@ class DomainValidatorTest {
         assertThat(check(PACK.with(Map.of(FILE, text)), Map.of()))
                 .map(Finding::code)
                 .containsExactly("domain.unreadable");
+    }
+
+    @Test
+    void alertOnLowValuesSuitsALayerOnWhichTheyAreWorseOrNeutral() {
+        String table = PACK.texts().get("fld-watch.dmn").replace("<text>15</text>", "<text>2</text>");
+        for (String limits : List.of("[3, 2, 1], \"lowIsWorse\": true", "[1, 2, 3], \"neutralColours\": true")) {
+            String domain = PACK.texts().get(FILE).replace("[4.9, 14.9, 30]", limits);
+
+            assertThat(check(PACK.with(Map.of(FILE, domain, "fld-watch.dmn", table)), Map.of()))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void tableMayWatchBothSidesOfAnAttribute() {
+        String table = PACK.texts()
+                .get("fld-watch.dmn")
+                .replace("<text>15</text>", "<text>2</text>")
+                .replace("<text>\"FloodReports\"</text>", "<text>\"WaterGauge\"</text>")
+                .replace("<text>\"floodReports\"</text>", "<text>\"waterDepth\"</text>")
+                .replaceFirst("<(\\w+:)?decisionTable [^>]*", "<$1decisionTable id='t' hitPolicy='RULE ORDER'");
+        String domain = PACK.texts()
+                .get(FILE)
+                .replace("[\"FloodReports\"]", "[\"WaterGauge\"]")
+                .replace("[\"floodReports\"]", "[\"waterDepth\"]");
+
+        assertThat(check(PACK.with(Map.of(FILE, domain, "fld-watch.dmn", table)), Map.of()))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"en\": \"pH\"", "\"zh-CN\": \"pH\""})
+    void textInOneLanguageServesBoth(String text) {
+        String file = "{\"id\": \"a\", \"domain\": {\"attributes\": {\"ph\": {\"label\": {" + text + "}}}}}";
+
+        assertThat(SchemaValidator.validate("domain", FILE, file)).isEmpty();
+        assertThat(CityDomain.parse(file).orElseThrow().attributes().get("ph").label())
+                .returns("pH", label -> label.in("en"))
+                .returns("pH", label -> label.in("zh-CN"));
+        assertThat(SchemaValidator.validate("domain", FILE, file.replace(text, "")))
+                .map(Finding::code)
+                .containsExactly("schema.too-few");
     }
 
     @Test

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -33,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "import", description = "Import a map or a list of devices into a running node, as an administrator.")
 final class CityImportCommand implements Callable<Integer> {
 
-    private static final int MAX_LISTED_PROBLEMS = 100;
+    private static final int MAX_LISTED_PER_KIND = 5;
 
     @Parameters(
             paramLabel = "FILE",
@@ -144,14 +146,19 @@ final class CityImportCommand implements Callable<Integer> {
     }
 
     private void printProblems(CityFile file, List<ImportReport.RowProblem> problems) {
-        problems.stream()
-                .limit(MAX_LISTED_PROBLEMS)
-                .forEach(problem -> terminal.out().println(describe(file, problem)));
+        Map<String, Integer> counts = new HashMap<>();
+        for (ImportReport.RowProblem problem : problems) {
+            if (counts.merge(problem.cause().messageKey(), 1, Integer::sum) <= MAX_LISTED_PER_KIND) {
+                terminal.out().println(describe(file, problem));
+            }
+        }
         if (!problems.isEmpty()) {
             print("city.import.problems", problems.size());
         }
-        if (problems.size() > MAX_LISTED_PROBLEMS && skipped.isEmpty()) {
-            print("city.import.cli.more", MAX_LISTED_PROBLEMS);
+        if (counts.values().stream().anyMatch(count -> count > MAX_LISTED_PER_KIND)) {
+            skipped.ifPresentOrElse(
+                    list -> print("city.import.cli.more-in-file", MAX_LISTED_PER_KIND, list.toString()),
+                    () -> print("city.import.cli.more", MAX_LISTED_PER_KIND));
         }
     }
 

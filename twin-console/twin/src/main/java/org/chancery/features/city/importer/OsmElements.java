@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
@@ -30,6 +31,12 @@ final class OsmElements {
                     + "|junction|maxspeed|name(:zh|:en)?|addr:(street|housenumber)"
                     + "|boundary|admin_level|natural|leisure|landuse|waterway|railway|tunnel");
 
+    /** Names in other languages, such as {@code name:sv}, and other names in the local one. */
+    private static final Pattern OTHER_NAME_TAGS =
+            Pattern.compile("name:[a-z]{2,3}(-[A-Za-z]{2,8})?|(alt|loc|official|old|short)_name");
+
+    private static final int MAX_OTHER_NAMES = 10;
+
     /** OpenStreetMap's own limit, in characters. */
     private static final int MAX_TAG_LENGTH = 255;
 
@@ -48,6 +55,11 @@ final class OsmElements {
                 used.putIfAbsent(tag.getKey(), tag);
             }
         }
+        element.getTags().stream()
+                .filter(tag -> OTHER_NAME_TAGS.matcher(tag.getKey()).matches())
+                .filter(tag -> tag.getValue().length() <= MAX_TAG_LENGTH)
+                .limit(MAX_OTHER_NAMES)
+                .forEach(tag -> used.putIfAbsent(tag.getKey(), tag));
         element.getTags().clear();
         element.getTags().addAll(used.values());
     }
@@ -60,6 +72,18 @@ final class OsmElements {
             entity = entity.withName(
                     findTag(element, "name:zh").orElse(name),
                     findTag(element, "name:en").orElse(name));
+        }
+        List<String> shown = List.of(entity.name("zh-CN"), entity.name("en"));
+        String others = element.getTags().stream()
+                .filter(tag -> tag.getKey().equals("name")
+                        || OTHER_NAME_TAGS.matcher(tag.getKey()).matches())
+                .map(Tag::getValue)
+                .filter(other -> !shown.contains(other))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("; "));
+        if (!others.isEmpty()) {
+            entity = entity.withProperty(CityVocabulary.ALTERNATE_NAME, others);
         }
         return address.isEmpty() ? entity : entity.withProperty(CityVocabulary.STREET_ADDRESS, address);
     }

@@ -67,10 +67,10 @@ public record CityDomain(
                 walls);
     }
 
-    /** A text in both languages. */
+    /** A text in both languages. If one is missing, the other serves for both. */
     public record Text(@JsonProperty("zh-CN") String zh, String en) {
         public String in(String languageTag) {
-            return languageTag.equals("en") ? en : zh;
+            return zh.isEmpty() || languageTag.equals("en") && !en.isEmpty() ? en : zh;
         }
     }
 
@@ -126,6 +126,7 @@ public record CityDomain(
      * @param requires {@code location}, {@code district} or both
      * @param service the service for which an operator can open a case about it
      * @param grade the fixed grade of a place, from 1 to 4
+     * @param silentAfterMinutes replaces the city's limit for the alert about a device that has stopped reporting
      */
     public record Type(
             Text label,
@@ -137,6 +138,7 @@ public record CityDomain(
             String service,
             Optional<Integer> grade,
             Optional<Integer> staleAfterMinutes,
+            Optional<Integer> silentAfterMinutes,
             boolean hideInLegend) {
         public Type {
             requireNonNull(label);

@@ -132,6 +132,10 @@ public final class CityVocabulary {
      * The address of a building or parcel, such as {@code 示范路88号}. For a company or licence, its registered address.
      */
     public static final String STREET_ADDRESS = "streetAddress";
+
+    /** Further names by which the search finds an entity, separated by semicolons. */
+    public static final String ALTERNATE_NAME = "alternateName";
+
     /** The height of a building, in metres. */
     public static final String HEIGHT = "height";
 

@@ -26,12 +26,13 @@ public interface DigitalTwin {
 
     /** Returns an entity's name, which is public unless the entity was ever personal. See {@link CityEntity#name}. */
     default Optional<String> publicName(String id, String languageTag) {
+        return nonPersonalEntity(id).map(entity -> entity.name(languageTag));
+    }
+
+    /** Returns an entity's description, unless it was ever personal. The caller decides who may see it. */
+    default Optional<CityEntity> nonPersonalEntity(String id) {
         TwinReadModel readModel = readModel(Actor.TWIN);
-        return readModel
-                .now()
-                .entity(id)
-                .filter(entity -> !readModel.isPersonal(id))
-                .map(entity -> entity.name(languageTag));
+        return readModel.now().entity(id).filter(_ -> !readModel.isPersonal(id));
     }
 
     /**

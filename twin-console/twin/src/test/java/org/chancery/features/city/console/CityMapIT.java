@@ -41,7 +41,8 @@ class CityMapIT {
       <node id='3' lon='113.010' lat='28.006'/><node id='4' lon='113.000' lat='28.006'/>
       <node id='5' lon='113.001' lat='28.002'/><node id='6' lon='113.009' lat='28.002'/>
       <node id='7' lon='113.005' lat='28.006'/><node id='8' lon='113.000' lat='28.004'/>
-      <way id='20'><nd ref='5'/><nd ref='6'/><tag k='highway' v='primary'/><tag k='name' v='Mill Lane'/></way>
+      <way id='20'><nd ref='5'/><nd ref='6'/><tag k='highway' v='primary'/><tag k='name' v='Mill Lane'/>
+        <tag k='name:sv' v='Kvarngränd'/><tag k='name:etymology' v='Watermill'/></way>
       <way id='21'><nd ref='4'/><nd ref='7'/><nd ref='8'/><nd ref='4'/><tag k='natural' v='water'/></way>
       <way id='22'><nd ref='3'/><nd ref='7'/><nd ref='6'/><nd ref='3'/><tag k='leisure' v='park'/></way>
       <way id='23'><nd ref='1'/><nd ref='2'/><tag k='railway' v='rail'/></way>
@@ -99,11 +100,15 @@ class CityMapIT {
         Path map = Files.writeString(directory.resolve("map.osm"), MAP);
         downloadSkippedObjects(map);
         importMapAndAirStation(map);
+        previewManyProblems();
 
         Page page = console.openAs("city", "en", ColorScheme.LIGHT, 1280, 800);
         readMap(page);
+        assertThat(page.locator("#city-figure-air")).isVisible();
+        assertThat(page.locator("#city-figure-speed, #city-figure-power")).hasCount(0);
         findStreet(page);
         findDeviceAndItsCase(page);
+        addSilentDetector(page);
 
         assertThat(screens.findings()).isEmpty();
         assertThat(console.browserErrors).isEmpty();
@@ -137,6 +142,29 @@ class CityMapIT {
                 .isZero();
     }
 
+    private void previewManyProblems() throws IOException {
+        Path lamps = Files.writeString(
+                directory.resolve("lamps.csv"),
+                "type,id,longitude,latitude\n" + "Lamp,l1,113.003,28.003\n".repeat(30) + "Kite,k1,113.003,28.003\n");
+        Path list = directory.resolve("lamps-skipped.csv");
+        String output = ImportCommandFixture.run(console, lamps, "--preview", "--skipped", list.toString())
+                .output();
+
+        assertThat(output.lines().filter(line -> line.endsWith("[l1]"))).hasSize(5);
+        assertThat(output).contains("[k1]", list + " lists them all");
+        assertThat(Files.readAllLines(list)).hasSize(31);
+    }
+
+    private void addSilentDetector(Page page) throws IOException {
+        Path detector = Files.writeString(
+                directory.resolve("detector.csv"),
+                "type,id,longitude,latitude,period,observes\nDetector,d1,113.002,28.002,60,osm-w20-5\n");
+        ImportCommandFixture imported = ImportCommandFixture.run(console, detector);
+        assertThat(imported.exitCode()).as(imported.output()).isZero();
+        assertThat(page.locator("#city-figure-speed")).isVisible();
+        assertThat(page.locator("#city-figure-speed")).not().containsText("jammed");
+    }
+
     private void readMap(Page page) {
         assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
         page.waitForFunction("""
@@ -154,6 +182,10 @@ class CityMapIT {
     }
 
     private void findStreet(Page page) {
+        search(page, "watermill");
+        assertThat(page.locator(".city-panel li")).hasCount(0);
+        search(page, "kvarngrand");
+        assertThat(page.locator(".city-panel li")).containsText("Mill Lane");
         search(page, "mill");
         assertThat(page.locator(".city-panel li")).hasText(Pattern.compile("Mill Lane\\s*Street · Riverside"));
         screens.check(page, "city-search", "en");

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
@@ -102,6 +103,7 @@ class StreetFloodingIT {
         assertThat(barrier).isEqualTo("closed");
         readMap(page);
         readWall(page, reports);
+        readTask();
 
         depth = 0;
         await().atMost(Duration.ofMinutes(1))
@@ -117,6 +119,7 @@ class StreetFloodingIT {
                 .until(() -> floodCases().isEmpty());
         assertThat(barrier).isEqualTo("open");
 
+        readAlertThatOutlastsItsCase(page);
         assertThat(screens.findings()).isEmpty();
         assertThat(console.browserErrors).isEmpty();
     }
@@ -160,6 +163,10 @@ class StreetFloodingIT {
         assertThat(page.locator("#city-figure-air")).containsText("350");
         assertThat(page.locator("#city-alerts")).containsText(Pattern.compile("Street flooded.*Flooding reported"));
 
+        page.locator("#city-alerts [data-alert]").first().press("Enter");
+        assertThat(page.locator(".city-panel")).containsText(Pattern.compile("\\d.cm; the threshold is 15.cm"));
+        assertThat(page.locator(".city-panel")).not().containsText("has ended");
+        page.navigate("city?layer=flooding");
         page.locator("#city-to-also-air").press("Enter");
         assertThat(page.locator(".city-legend h2"))
                 .hasText(new String[] {"Underpasses by water depth", "Stations by AQI"});
@@ -180,6 +187,27 @@ class StreetFloodingIT {
         assertThat(page.locator("#city-cases-by-district")).containsText("Riverside 1");
         assertThat(page.content()).doesNotContain(reports).doesNotContain("p-ann", "FLR-");
         screens.check(page, "city-flooding-wall", "en");
+    }
+
+    private void readTask() {
+        Page page = console.openAs("inspector", "en", ColorScheme.LIGHT, 1280, 800);
+        String number = floodCases().getFirst().number();
+        page.navigate("inbox?task=" + engine.tasks().inbox(CREW, number).getFirst().id());
+        assertThat(page.locator(".task-beside .exhibits"))
+                .containsText(Pattern.compile(
+                        "Station underpass\\s*District\\s*Riverside\\s*Latitude, longitude\\s*28.00300, 113.00300"));
+        screens.screenshot(page, "city-flooding-task");
+        page.close();
+    }
+
+    /** The citizens' reports count for half an hour. */
+    private void readAlertThatOutlastsItsCase(Page page) {
+        page.navigate("city?layer=flooding");
+        Locator alert = page.locator("#city-alerts [data-alert]").last();
+        assertThat(alert).containsText(Pattern.compile("Flooding reported.*Still active, case ended"));
+        alert.press("Enter");
+        assertThat(page.locator(".city-panel")).containsText("Its case has ended, but this alert is still active.");
+        screens.check(page, "city-flooding-case-ended", "en");
     }
 
     private void awaitStep(String step) {

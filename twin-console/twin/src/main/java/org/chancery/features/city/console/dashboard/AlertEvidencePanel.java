@@ -6,7 +6,6 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
@@ -60,15 +59,8 @@ class AlertEvidencePanel extends Div {
                 .toList();
         String attribute = all.isEmpty() ? "" : all.getFirst().attribute();
         // other rules count reports or use a difference, so their threshold cannot be charted
-        boolean levelRule = Set.of(
-                                CityVocabulary.OCCUPANCY,
-                                CityVocabulary.QUEUE,
-                                CityVocabulary.SPEED,
-                                CityVocabulary.TRAVEL_TIME,
-                                CityVocabulary.AQI,
-                                CityVocabulary.PM25,
-                                CityVocabulary.POWER)
-                        .contains(attribute)
+        boolean levelRule = (view.domains().all().alerts().containsKey(alert.rule())
+                        || attribute.equals(CityVocabulary.POWER))
                 && attribute.equals(evidence.table().outputs().get("attribute"));
         measuredAttribute = levelRule ? attribute : "";
         chart.showLines(

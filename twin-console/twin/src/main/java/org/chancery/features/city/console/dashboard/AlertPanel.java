@@ -60,6 +60,9 @@ class AlertPanel extends CityDetailPanel {
                         view.priorityBadge(alert),
                         Widgets.span("tag", view.stateLabel(alert)),
                         view.attentionBadge(alert)),
+                alert.nextCase().isPresent()
+                        ? Widgets.box("inset", new Text(view.t("city.alert.case-ended.about")))
+                        : new Div(),
                 view.situation()
                         .attentionRequest(alert)
                         .filter(cause -> !cause.reason().isEmpty())

@@ -20,8 +20,11 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.SensorReading;
+import org.locationtech.jts.geom.Geometry;
 
 /** Shows the triggering readings and the files of a city case, next to it and its tasks. Hidden for other cases. */
 public class CaseEvidencePanel extends Section implements ConsoleModule.CasePanel {
@@ -91,6 +94,9 @@ public class CaseEvidencePanel extends Section implements ConsoleModule.CasePane
                         last.addItem(name(fault.device()), formatter.t("city.fault." + fault.kind(), fault.count())));
         KeyValueList affected = new KeyValueList();
         evidence.affected().forEach((type, ids) -> affected.addItem(formatter.type(type), names(ids)));
+        twin.flatMap(it -> it.nonPersonalEntity(evidence.subject()))
+                .map(this::describePlace)
+                .ifPresent(this::add);
         add(
                 Widgets.hint(formatter.t(
                         "exhibits.frozen",
@@ -98,6 +104,21 @@ public class CaseEvidencePanel extends Section implements ConsoleModule.CasePane
                         formatter.dateTime(evidence.at()))),
                 last,
                 collapsible(formatter.t("exhibits.touched"), affected));
+    }
+
+    /** Tells a field worker, who may have no access to the map, where to go. */
+    private KeyValueList describePlace(CityEntity subject) {
+        KeyValueList place = new KeyValueList().addItem(formatter.type(subject.type()), name(subject.id()));
+        List<String> districts = subject.links(CityVocabulary.IN_DISTRICT);
+        if (!districts.isEmpty()) {
+            place.addItem(formatter.attribute(CityVocabulary.IN_DISTRICT), names(districts));
+        }
+        subject.location()
+                .map(Geometry::getInteriorPoint)
+                .ifPresent(point -> place.addItem(
+                        formatter.t("exhibits.position"),
+                        String.format(Locale.ROOT, "%.5f, %.5f", point.getY(), point.getX())));
+        return place;
     }
 
     private Div readingCell(SensorReading reading) {

@@ -133,6 +133,15 @@ final class CityMapSnapshot {
                 .toList();
     }
 
+    /** Returns whether the city has a device for a figure: one of its types, or one that gives such a place its value. */
+    boolean hasDeviceFor(CityDomain.Figure figure) {
+        boolean ofPlaces = figure.types().stream()
+                .anyMatch(type -> domains.reading(type, figure.attribute()).isEmpty());
+        return byType.keySet().stream()
+                .filter(type -> figure.types().contains(type) || ofPlaces && layerOf(type).equals(figure.layer()))
+                .anyMatch(type -> domains.reading(type, figure.attribute()).isPresent());
+    }
+
     /** Returns a figure over the features whose readings are trusted and recent; empty if there are none. */
     Optional<FigureValue> figure(CityDomain.Figure figure) {
         return figures.computeIfAbsent(figure, _ -> {

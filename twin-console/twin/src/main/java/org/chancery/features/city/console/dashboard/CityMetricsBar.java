@@ -12,6 +12,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.twin.CityDomain;
+import org.chancery.features.city.twin.CityDomains;
 
 /** Shows the headline figures, each linked to its details: those of the domains, and alerts, cases and devices. */
 class CityMetricsBar extends DiffingContainer {
@@ -32,6 +33,7 @@ class CityMetricsBar extends DiffingContainer {
     void show(CityViewModel view) {
         List<String> keys = view.wall().map(CityDomain.Wall::figures).orElseGet(() -> usualFigures(view));
         show(keys.stream()
+                .filter(key -> isRelevant(view, key))
                 .map(key -> render(
                         key,
                         switch (key) {
@@ -44,12 +46,18 @@ class CityMetricsBar extends DiffingContainer {
                 .toList());
     }
 
+    /** Every city has the built-in figures, but not the devices for them. */
+    private static boolean isRelevant(CityViewModel view, String key) {
+        CityDomain.Figure builtIn = CityDomains.BUILT_IN.all().figures().get(key);
+        return builtIn == null || view.snapshot().hasDeviceFor(builtIn);
+    }
+
     /** If there are too many, those of the shown layers are kept. */
     private static List<String> usualFigures(CityViewModel view) {
         Map<String, CityDomain.Figure> all = view.domains().all().figures();
         List<String> layers = view.snapshot().offeredLayers();
         List<String> kept = all.keySet().stream()
-                .filter(key -> layers.contains(all.get(key).layer()))
+                .filter(key -> layers.contains(all.get(key).layer()) && isRelevant(view, key))
                 .sorted(Comparator.comparing(
                         key -> !view.layers().contains(all.get(key).layer())))
                 .limit(MAX_DECLARED)
@@ -123,6 +131,7 @@ class CityMetricsBar extends DiffingContainer {
         String unit = thousands.map(formatter::text).orElse(formatter.unit(figure.attribute()));
         String note = figure.note()
                 .map(formatter::text)
+                .filter(text -> found.isPresent() || !text.contains("{0}")) // without readings, the number is unknown
                 .or(() -> extreme.map(formatter::name))
                 .orElse("");
         long worst = note.contains("{0}")

@@ -12,7 +12,7 @@ import org.chancery.engine.api.value.TypedText;
 import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityVocabulary;
 
-/** Finds entities of all layers by a part of their name, address or id. Ignores case, accents, spaces and separators. */
+/** Finds entities of all layers by a part of their names, address or id. Ignores case, accents, spaces and separators. */
 final class CitySearch {
 
     private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
@@ -68,7 +68,9 @@ final class CitySearch {
     /** The start of an id is the same for all entities of a type, so it counts only if the user typed it. */
     private Stream<String> texts(MapFeature feature) {
         String id = feature.id();
-        return Stream.of(
+        Stream<String> otherNames = feature.entity().value(CityVocabulary.ALTERNATE_NAME).stream()
+                .flatMap(names -> Stream.of(names.toString().split(";")));
+        Stream<String> usual = Stream.of(
                 feature.entity().name("en"),
                 feature.entity().name("zh-CN"),
                 feature.entity()
@@ -76,6 +78,7 @@ final class CitySearch {
                         .map(String::valueOf)
                         .orElse(""),
                 term.startsWith("urn:") ? id : id.substring(id.lastIndexOf(':') + 1));
+        return Stream.concat(usual, otherNames);
     }
 
     private static String fold(String text) {

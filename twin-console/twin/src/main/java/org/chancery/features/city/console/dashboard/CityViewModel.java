@@ -139,7 +139,13 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
     }
 
     String stateLabel(Alert alert) {
-        return formatter.label("city.alert.", alert.state());
+        String state = formatter.label("city.alert.", alert.state());
+        if (alert.nextCase().isEmpty()) {
+            return state;
+        }
+        // "Acknowledged" would suggest that somebody is still working on it.
+        String ended = t("city.alert.case-ended");
+        return alert.state() == AlertService.State.ACKNOWLEDGED ? ended : state + " · " + ended;
     }
 
     /** Shows why the alert needs the user's attention; empty if it does not. */

@@ -1,6 +1,8 @@
 package org.chancery.features.city.twin.alerting;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +15,9 @@ import org.chancery.features.city.twin.CityDomains;
  * A service for which alerts open cases. Its decision table has the thresholds of its rules.
  *
  * @param deviceTypes the types for which the table is evaluated
+ * @param silenceLimits by device type, for those that declare their own
  */
-record AlertCaseType(String key, List<String> deviceTypes, List<AlertRule> rules) {
+record AlertCaseType(String key, List<String> deviceTypes, List<AlertRule> rules, Map<String, Duration> silenceLimits) {
 
     /** Returns the services of the declared rules, and then the one that inspects every type of device. */
     static List<AlertCaseType> of(CityDomains domains) {
@@ -25,11 +28,17 @@ record AlertCaseType(String key, List<String> deviceTypes, List<AlertRule> rules
         byService.forEach((service, rules) -> all.add(new AlertCaseType(
                 service,
                 rules.stream().flatMap(rule -> rule.types().stream()).distinct().toList(),
-                rules)));
+                rules,
+                Map.of())));
         List<String> devices = domains.all().types().keySet().stream()
                 .filter(type -> domains.isFrom(type, CityDomain.Source.DEVICE))
                 .toList();
-        all.add(new AlertCaseType(AlertRule.INSPECTION, devices, AlertRule.DEVICE_RULES));
+        Map<String, Duration> limits = new HashMap<>();
+        domains.all()
+                .types()
+                .forEach((name, type) ->
+                        type.silentAfterMinutes().ifPresent(minutes -> limits.put(name, Duration.ofMinutes(minutes))));
+        all.add(new AlertCaseType(AlertRule.INSPECTION, devices, AlertRule.DEVICE_RULES, limits));
         return all;
     }
 

@@ -57,6 +57,7 @@ public final class AlertRuleChecker {
                                                 path,
                                                 "domain.no-row",
                                                 Map.of("name", service.decision(), "rule", code, "type", type))));
+                                findings.addAll(checkDirection(file, code, loaded, domains));
                             } catch (IllegalArgumentException | EngineException unusable) {
                                 findings.add(new Finding(
                                         file,
@@ -70,5 +71,39 @@ public final class AlertRuleChecker {
                             }
                         }));
         return findings;
+    }
+
+    /**
+     * Finds the rows that raise an alert on the side that the map shows as good. A table may do so only in addition to
+     * watching the bad side, as for a pH that is too low or too high.
+     */
+    private static List<Finding> checkDirection(
+            String file, String code, AlertRuleTables.Table table, CityDomains domains) {
+        return table.rows().values().stream()
+                .flatMap(rows -> rows.stream()
+                        .filter(row -> row.rule().code().equals(code))
+                        .filter(row -> rows.stream()
+                                .filter(other -> other.attribute().equals(row.attribute()))
+                                .allMatch(other -> contradictsLayers(other, domains))))
+                .map(row -> new Finding(
+                        file,
+                        "domain.alerts." + code,
+                        raisesOnLowValues(row) ? "domain.raises-low" : "domain.raises-high",
+                        Map.of("name", table.service().decision(), "rule", code, "attribute", row.attribute())))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean contradictsLayers(AlertRuleConfig row, CityDomains domains) {
+        List<Boolean> lowIsWorse = domains.all().layers().values().stream()
+                .filter(layer -> layer.attribute().equals(row.attribute()))
+                .filter(layer -> layer.lowIsWorse() || !layer.neutralColours() && !layer.limits().isEmpty())
+                .map(CityDomain.Layer::lowIsWorse)
+                .toList();
+        return !lowIsWorse.isEmpty() && !lowIsWorse.contains(raisesOnLowValues(row));
+    }
+
+    private static boolean raisesOnLowValues(AlertRuleConfig row) {
+        return row.threshold().raise() < row.threshold().clear();
     }
 }

@@ -2,6 +2,7 @@ package org.chancery.features.city.twin.alerting;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.rules.AlertThreshold;
 
@@ -26,8 +27,11 @@ record AlertRuleConfig(
     /** The upper limit on the cases that one outage can open at once, whatever the table says. */
     private static final int INDIVIDUAL_ALERT_LIMIT = 100;
 
+    /** The wait after a type's own limit of silence, in which the devices of one outage can join one alert. */
+    private static final Duration OWN_LIMIT_DEBOUNCE = Duration.ofMinutes(1);
+
     /** @throws IllegalArgumentException if the row is invalid */
-    static AlertRuleConfig of(AlertCaseType service, AlertEvidence.DecisionRef source) {
+    static AlertRuleConfig of(AlertCaseType service, String deviceType, AlertEvidence.DecisionRef source) {
         Map<String, Object> cells = source.outputs();
         AlertRule rule = service.rule(cell(cells, "rule", String.class))
                 .orElseThrow(() -> new IllegalArgumentException("this table has no rule " + cells.get("rule")));
@@ -36,6 +40,8 @@ record AlertRuleConfig(
             throw new IllegalArgumentException("attribute must be one of " + rule.attributes());
         }
         boolean perDevice = rule.isAboutDevice();
+        Optional<Duration> ownLimit =
+                Optional.ofNullable(service.silenceLimits().get(deviceType)).filter(_ -> rule == AlertRule.SILENT);
         return new AlertRuleConfig(
                 rule,
                 attribute,
@@ -44,8 +50,8 @@ record AlertRuleConfig(
                         cell(cells, "raiseAt", Number.class).doubleValue(),
                         cell(cells, "clearAt", Number.class).doubleValue(),
                         durationCell(cells, "windowSeconds"),
-                        durationCell(cells, "debounceSeconds"),
-                        durationCell(cells, "silenceSeconds")),
+                        ownLimit.isPresent() ? OWN_LIMIT_DEBOUNCE : durationCell(cells, "debounceSeconds"),
+                        ownLimit.orElse(durationCell(cells, "silenceSeconds"))),
                 intCell(cells, "priority", 1, 4),
                 cell(cells, "opensCase", Boolean.class),
                 perDevice ? intCell(cells, "mostAtOnce", 0, INDIVIDUAL_ALERT_LIMIT) : Integer.MAX_VALUE,

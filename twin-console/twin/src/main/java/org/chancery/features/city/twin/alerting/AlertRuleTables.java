@@ -84,17 +84,18 @@ record AlertRuleTables(Map<String, Table> valid, Map<String, String> errors) {
                 return Optional.empty();
             }
             AlertRuleConfig[] matched = new AlertRuleConfig[result.rows().size()];
-            Arrays.setAll(matched, index -> parseRow(service, result, index));
+            Arrays.setAll(matched, index -> parseRow(service, type, result, index));
             rows.put(type, List.of(matched));
         }
         return Optional.of(new Table(service, version, rows));
     }
 
-    private static AlertRuleConfig parseRow(AlertCaseType service, DecisionResult result, int index) {
+    private static AlertRuleConfig parseRow(AlertCaseType service, String type, DecisionResult result, int index) {
         String id = result.rules().get(index);
         try {
             return AlertRuleConfig.of(
                     service,
+                    type,
                     new AlertEvidence.DecisionRef(
                             service.decision(),
                             result.version(),

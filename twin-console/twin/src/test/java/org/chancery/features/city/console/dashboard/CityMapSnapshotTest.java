@@ -281,6 +281,30 @@ class CityMapSnapshotTest {
     }
 
     @Test
+    void figureHasADeviceOnlyIfOneGivesItItsValue() {
+        twin.describe(List.of(
+                ROAD,
+                CityEntity.of(CityVocabulary.DISTRICT, "d"),
+                device(CityVocabulary.BUS, "b"),
+                device(CityVocabulary.LAMP, "l")));
+        assertThat(figuresWithDevices()).isEmpty();
+
+        twin.describe(List.of(device(CityVocabulary.AIR_STATION, "a"), device(CityVocabulary.METER, "m")));
+        assertThat(figuresWithDevices()).containsExactly("air", "power");
+
+        twin.describe(List.of(device(CityVocabulary.DETECTOR, "d"), CityEntity.of("NoiseLevelObserved", "n")));
+        assertThat(figuresWithDevices()).containsExactly("speed", "air", "power", "noise");
+    }
+
+    private List<String> figuresWithDevices() {
+        CityMapSnapshot snapshot = snapshot(NOW);
+        return snapshot.domains().all().figures().entrySet().stream()
+                .filter(figure -> snapshot.hasDeviceFor(figure.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Test
     void streetNameRunsAlongAllItsSectionsAndAnIdIsNoName() {
         twin.describe(List.of(
                 road("a", 113, 113.1).withName("磨坊巷", "Mill Lane"),

@@ -326,7 +326,7 @@ class AlertRuleEngineTest {
     }
 
     private static void deploy(String table) {
-        engine.models().deploy(ANALYST, "cte", files(new AlertCaseType("cte", List.of(), List.of()), table));
+        engine.models().deploy(ANALYST, "cte", files(new AlertCaseType("cte", List.of(), List.of(), Map.of()), table));
     }
 
     private static Map<String, byte[]> files(AlertCaseType service, String table) {

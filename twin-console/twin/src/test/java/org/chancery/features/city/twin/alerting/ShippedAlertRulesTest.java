@@ -10,11 +10,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.features.city.twin.CityDomains;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
@@ -24,6 +27,8 @@ import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.alerting.AlertDryRun.Alert;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Evaluates the bundled alert tables on readings, minute by minute from noon in Shanghai. */
 class ShippedAlertRulesTest {
@@ -153,6 +158,28 @@ class ShippedAlertRulesTest {
                         traffic(caughtUp, 5, minute % 10 == 0 ? ReadingQuality.TRUSTED : ReadingQuality.LATE)));
         assertThat(allRaised).extracting(Alert::rule).containsOnly("silent");
         assertThat(allRaised).extracting(Alert::subject).containsOnly(heldBack);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 20, 25", "'\"silentAfterMinutes\": 2,', 20, 3", "'\"silentAfterMinutes\": 2,', 120, 7"})
+    void silentDeviceIsReportedAfterTheLimitOfItsType(String limit, int period, int minutes) {
+        String file = """
+                {"domain": {"types": {"Probe": {%s "label": {"en": "Probe"}, "source": "device"}}}}""".formatted(limit);
+        CityDomains domains = CityDomains.of(List.of(new ModelFiles(new TreeMap<>(Map.of("pond.domain", file)))));
+        CityEntity probe = CityEntity.of("Probe", "p").withProperty(CityVocabulary.PERIOD, period);
+        BreachDetector detector = new BreachDetector(
+                AlertRuleTables.EMPTY.reload(domains, AlertTablesFixture::decide, true),
+                _ -> Optional.of(probe),
+                ZoneId.of("UTC"),
+                now);
+        detector.accept(reading(probe.id(), "oxygen", 8.0, ReadingQuality.TRUSTED), now);
+
+        Instant due = now.plusSeconds(60L * minutes);
+        detector.sweep(due);
+        assertThat(detector.snapshot(due).breaches()).isEmpty();
+        detector.sweep(due.plusSeconds(1));
+        assertThat(detector.snapshot(due.plusSeconds(1)).breaches())
+                .containsOnlyKeys(new RuleBreach.Key("silent", probe.id()));
     }
 
     @Test
