@@ -262,6 +262,8 @@ class CityDashboardIT extends CityDashboardFixture {
                 .filter(new Locator.FilterOptions().setHasText("Approve"))
                 .press("Enter");
         page.locator(".city-panel a.primary").press("Enter");
+        page.getByText("Compare the plans on the map").waitFor();
+        screens.screenshot(page, "city-plan-approval");
         page.getByText("Compare the plans on the map").press("Enter");
         assertThat(page.locator("#city-forecast"))
                 .containsText(Pattern.compile("Trips get shorter: −18.2%.*Recommended"));

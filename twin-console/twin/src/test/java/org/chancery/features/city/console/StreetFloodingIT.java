@@ -192,7 +192,8 @@ class StreetFloodingIT {
     private void readTask() {
         Page page = console.openAs("inspector", "en", ColorScheme.LIGHT, 1280, 800);
         String number = floodCases().getFirst().number();
-        page.navigate("inbox?task=" + engine.tasks().inbox(CREW, number).getFirst().id());
+        page.navigate(
+                "inbox?task=" + engine.tasks().inbox(CREW, number).getFirst().id());
         assertThat(page.locator(".task-beside .exhibits"))
                 .containsText(Pattern.compile(
                         "Station underpass\\s*District\\s*Riverside\\s*Latitude, longitude\\s*28.00300, 113.00300"));

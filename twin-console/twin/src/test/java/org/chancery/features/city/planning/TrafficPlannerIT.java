@@ -127,12 +127,18 @@ class TrafficPlannerIT {
     /** Returns the counts of half an hour, or a quarter for heavy traffic, which is slow to simulate. */
     private static TurningCounts counts(int hourlyFlow) {
         Map<Turn, Integer> flows = Map.of(
-                new Turn("entry", "main"), hourlyFlow,
-                new Turn("main", "approach"), hourlyFlow,
-                new Turn("approach", "exit"), hourlyFlow,
-                new Turn("approach", "north"), 0,
-                new Turn("south", "exit"), 0,
-                new Turn("south", "north"), 100);
+                new Turn("entry", "main"),
+                hourlyFlow,
+                new Turn("main", "approach"),
+                hourlyFlow,
+                new Turn("approach", "exit"),
+                hourlyFlow,
+                new Turn("approach", "north"),
+                0,
+                new Turn("south", "exit"),
+                0,
+                new Turn("south", "north"),
+                100);
         return new TurningCounts(
                 TurningCounts.LONG_INTERVAL,
                 Stream.of(0, TurningCounts.LONG_INTERVAL)

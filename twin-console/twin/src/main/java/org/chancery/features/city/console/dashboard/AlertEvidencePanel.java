@@ -59,9 +59,9 @@ class AlertEvidencePanel extends Div {
                 .toList();
         String attribute = all.isEmpty() ? "" : all.getFirst().attribute();
         // other rules count reports or use a difference, so their threshold cannot be charted
-        boolean levelRule = (view.domains().all().alerts().containsKey(alert.rule())
-                        || attribute.equals(CityVocabulary.POWER))
-                && attribute.equals(evidence.table().outputs().get("attribute"));
+        boolean levelRule =
+                (view.domains().all().alerts().containsKey(alert.rule()) || attribute.equals(CityVocabulary.POWER))
+                        && attribute.equals(evidence.table().outputs().get("attribute"));
         measuredAttribute = levelRule ? attribute : "";
         chart.showLines(
                 formatter,

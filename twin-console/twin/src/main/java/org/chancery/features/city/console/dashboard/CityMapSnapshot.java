@@ -138,7 +138,8 @@ final class CityMapSnapshot {
         boolean ofPlaces = figure.types().stream()
                 .anyMatch(type -> domains.reading(type, figure.attribute()).isEmpty());
         return byType.keySet().stream()
-                .filter(type -> figure.types().contains(type) || ofPlaces && layerOf(type).equals(figure.layer()))
+                .filter(type -> figure.types().contains(type)
+                        || ofPlaces && layerOf(type).equals(figure.layer()))
                 .anyMatch(type -> domains.reading(type, figure.attribute()).isPresent());
     }
 

@@ -97,7 +97,8 @@ public final class AlertRuleChecker {
     private static boolean contradictsLayers(AlertRuleConfig row, CityDomains domains) {
         List<Boolean> lowIsWorse = domains.all().layers().values().stream()
                 .filter(layer -> layer.attribute().equals(row.attribute()))
-                .filter(layer -> layer.lowIsWorse() || !layer.neutralColours() && !layer.limits().isEmpty())
+                .filter(layer -> layer.lowIsWorse()
+                        || !layer.neutralColours() && !layer.limits().isEmpty())
                 .map(CityDomain.Layer::lowIsWorse)
                 .toList();
         return !lowIsWorse.isEmpty() && !lowIsWorse.contains(raisesOnLowValues(row));

@@ -66,7 +66,7 @@ record TrafficForecastHandler(TrafficForecastService forecasts, TwinReadModel re
                                         "%s: +%.0f s",
                                         roadName(road.edge()),
                                         road.seconds().mean()))
-                                .collect(Collectors.joining("\n")));
+                                .collect(Collectors.joining("; ")));
     }
 
     private String roadName(String edge) {
