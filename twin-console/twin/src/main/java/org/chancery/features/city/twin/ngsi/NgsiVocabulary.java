@@ -100,6 +100,7 @@ public final class NgsiVocabulary {
 
     private static final List<String> STATIC_ATTRIBUTES = List.of(
             CityVocabulary.NAME,
+            CityVocabulary.ALTERNATE_NAME,
             CityVocabulary.SPEED_LIMIT,
             CityVocabulary.ROAD_CLASS,
             CityVocabulary.STREET_ADDRESS,
