@@ -9,6 +9,7 @@ import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.audit.conformance.FindingKey;
+import org.chancery.ledger.ByzantineQuorum;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -78,7 +79,7 @@ public final class FinalityProver {
                 .filter(statement -> statement.head().size() > latest && hasObjection(statement, caseName, leaves))
                 .count();
         return policy.map(known -> known.witnessKeys().size())
-                .filter(witnesses -> witnesses - objecting < FinalityProof.quorum(witnesses))
+                .filter(witnesses -> witnesses - objecting < ByzantineQuorum.size(witnesses))
                 .isPresent();
     }
 

@@ -225,6 +225,7 @@ public final class VerifyCommand {
                     new CommittedValueFormatter(messages, zone, messages.titles(text.files()));
             page.records().forEach(record -> printEntry(record, formatter));
             printClock(new SlaClockReport(page).lines(messages, zone));
+            printTolerance(trust.policy());
             printKeyHistory(trust.withHistory(text.history()));
             return;
         }
@@ -247,7 +248,14 @@ public final class VerifyCommand {
             printHeading("proof");
             printWitnesses(extract.root().receipt());
         }
+        if (file.isValid()) {
+            printTolerance(trust.policy());
+        }
         printKeyHistory(trust);
+    }
+
+    private void printTolerance(WitnessPolicy policy) {
+        printHeading("tolerance", policy.toleratedLiars(), policy.countingWitnesses());
     }
 
     private void printSideRecord(ReceiptVerdict.Anchored side, SideReceiptText receipt, ReceiptVerifier verifier) {

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.FindingKey;
+import org.chancery.ledger.ByzantineQuorum;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.RecordOpening;
 import org.chancery.ledger.TreeHead;
@@ -56,12 +57,6 @@ public record FinalityProof(long leaf, String record, String opening, List<Confi
                 : Optional.of(record);
     }
 
-    /** Returns the smallest number of which any two sets share an honest witness, if less than a third lie. */
-    public static int quorum(int witnesses) {
-        int liars = (witnesses - 1) / 3;
-        return (witnesses + liars) / 2 + 1;
-    }
-
     /**
      * Verifies the proof offline. A malformed confirmation does not count.
      *
@@ -76,7 +71,8 @@ public record FinalityProof(long leaf, String record, String opening, List<Confi
                 .distinct()
                 .count();
         return confirming
-                >= quorum((int) keys.stream().map(VerifierKey::name).distinct().count());
+                >= ByzantineQuorum.size(
+                        (int) keys.stream().map(VerifierKey::name).distinct().count());
     }
 
     /** Returns the name of the witness if the confirmation counts. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.ledger.ByzantineQuorum;
 
 /**
  * A C2SP tlog-policy file: the trusted logs and witnesses, and the required cosignatures.
@@ -68,6 +69,20 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
             };
         }
 
+        /** Returns the fewest witnesses that two sets which both meet this rule have in common. */
+        private int overlap() {
+            return switch (this) {
+                case None() -> 0;
+                case One _ -> 1;
+                case Threshold(int needed, List<Quorum> members) ->
+                    members.stream()
+                            .mapToInt(Quorum::overlap)
+                            .sorted()
+                            .limit(Math.max(0, 2 * needed - members.size()))
+                            .sum();
+            };
+        }
+
         private Stream<String> labels() {
             return switch (this) {
                 case None() -> Stream.of();
@@ -116,6 +131,19 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
     /** Returns whether the quorum is other than {@code none}. */
     public boolean requiresWitnesses() {
         return !(quorum instanceof Quorum.None);
+    }
+
+    /** Returns the number of witnesses that count towards the quorum. */
+    public int countingWitnesses() {
+        return (int) quorum.labels().count();
+    }
+
+    /**
+     * Returns how many witnesses may lie without two conflicting checkpoints both meeting the quorum. It is less than a
+     * third of the witnesses, because liars can also withhold their cosignatures.
+     */
+    public int toleratedLiars() {
+        return Math.clamp(quorum.overlap() - 1, 0, ByzantineQuorum.toleratedLiars(countingWitnesses()));
     }
 
     /** Returns whether these cosignatures meet the quorum. The caller must already have verified them. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Function;
+import org.chancery.ledger.ByzantineQuorum;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.WitnessStatus;
@@ -16,7 +17,7 @@ import org.chancery.ledger.verify.WitnessPolicy;
 
 /**
  * Sets up a cluster's witnesses: one per node, in {@code data/witness-N} for {@code voter-N}. Every node requests
- * cosignatures from all of them, and a checkpoint is trusted once a majority has cosigned.
+ * cosignatures from all of them, and a checkpoint is trusted once a {@link ByzantineQuorum} has cosigned.
  */
 public final class ClusterWitnessSetup {
 
@@ -26,20 +27,20 @@ public final class ClusterWitnessSetup {
     private ClusterWitnessSetup() {}
 
     /**
-     * Creates a new cluster's witnesses and identical policies for all nodes. A majority must cosign a checkpoint and
-     * attest its entries, so that no node can do either alone.
+     * Creates a new cluster's witnesses and identical policies for all nodes. A quorum must cosign a checkpoint and
+     * attest its entries. From four nodes on, one liar cannot get receipts for two histories.
      *
      * @param nodes data directories by node number, starting at 1
      */
     public static void bootstrap(SortedMap<Integer, Path> nodes, VerifierKey log, Clock clock) {
         List<Witness> created = new ArrayList<>();
-        int majority = nodes.size() / 2 + 1;
+        int quorum = ByzantineQuorum.size(nodes.size());
         try {
             nodes.forEach((number, data) -> created.add(LocalWitnessSetup.open(data, number, log, clock)));
             String witnessPolicy = LocalWitnessSetup.policyText(
-                    log, created.stream().map(Witness::key).toList(), String.valueOf(majority));
+                    log, created.stream().map(Witness::key).toList(), String.valueOf(quorum));
             String attestationPolicy = WitnessExtension.INSTALLED.initialPolicy(
-                    log.name(), created.stream().map(Witness::attestationKey).toList(), majority);
+                    log.name(), created.stream().map(Witness::attestationKey).toList(), quorum);
             nodes.values().forEach(data -> {
                 LocalWitnessSetup.writeAtomically(data.resolve(LocalWitnessSetup.WITNESS_POLICY), witnessPolicy);
                 LocalWitnessSetup.writeAtomically(

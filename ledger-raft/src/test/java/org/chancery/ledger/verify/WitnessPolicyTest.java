@@ -211,6 +211,27 @@ class WitnessPolicyTest {
         assertThatThrownBy(() -> policy("quorum none\n\u007f")).isInstanceOf(MalformedTextException.class);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            group q all X1 X2                              | 0
+            group q 2 X1 X2 X3                             | 0
+            group q 2 X1 X2 X3 Y1                          | 0
+            group q 3 X1 X2 X3 Y1                          | 1
+            group q 3 X1 X2 X3 Y1 Y2                       | 0
+            group q 4 X1 X2 X3 Y1 Y2                       | 1
+            group q all X1 X2 X3 Y1 Y2 Y3                  | 1
+            group nodes 2 X1 X2 X3; group q all nodes Y1   | 1
+            group nodes 3 X1 X2 X3 Y1; group q any nodes Y2 | 0
+            """)
+    void liarIsToleratedOnlyIfAnyTwoQuorumsShareAnHonestWitness(String groups, int liars)
+            throws MalformedTextException {
+        StringBuilder file = new StringBuilder();
+        SIGNERS.keySet().forEach(name -> file.append("witness %s %1$s.key\n".formatted(name)));
+
+        assertThat(policy(file + groups.replace("; ", "\n") + "\nquorum q\n").toleratedLiars())
+                .isEqualTo(liars);
+    }
+
     private static WitnessPolicy policy(String file) throws MalformedTextException {
         String filled = file.replace("LOG", LOG);
         for (Map.Entry<String, Signer> signer : SIGNERS.entrySet()) {

@@ -47,7 +47,7 @@ final class ClusterCommand extends ServerCommand {
     private static final int LOWEST_PORT = 20_000;
     private static final int HIGHEST_PORT = 32_000;
 
-    @Parameters(paramLabel = "NODES", arity = "0..1", description = "The number of nodes: 3 (default), 5 or 7.")
+    @Parameters(paramLabel = "NODES", arity = "0..1", description = "The number of nodes: 3 (default), 4, 5 or 7.")
     private int nodes = 3;
 
     @Option(names = "--data", paramLabel = "DIR", description = "The directory for all nodes. Default: `cluster`.")
@@ -83,9 +83,9 @@ final class ClusterCommand extends ServerCommand {
 
     @Override
     public Integer call() throws IOException {
-        if (!Set.of(3, 5, 7).contains(nodes)) {
+        if (!Set.of(3, 4, 5, 7).contains(nodes)) {
             throw new CommandFailedException(
-                    "A cluster has 3, 5 or 7 nodes: an even number tolerates no more failures than one node fewer.");
+                    "A cluster has 3, 4, 5 or 7 nodes: six tolerate no more failures or liars than five.");
         }
         directory = directory.toAbsolutePath();
         requireSeparateDatabases(System.getenv());

@@ -21,11 +21,14 @@ import org.chancery.OfflineNode;
 import org.chancery.console.security.LoginProperties;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.StartupException;
+import org.chancery.ledger.ByzantineQuorum;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.raft.backup.BackupEncryption;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.startup.DataDirectory;
 import org.chancery.startup.DataDirectoryMode;
 import org.chancery.terminal.CliTerminal;
@@ -150,12 +153,33 @@ final class DoctorCommand implements Callable<Integer> {
                 hasLine(data.resolve("witnesses.policy"), "witness\\s+\\S+\\s+\\S+\\s+http.*"),
                 Severity.MISSING,
                 "doctor.witness");
+        checkSucceeds(() -> checkWitnessQuorum(data.resolve("witnesses.policy")));
         check(hasLine(data.resolve("officers.vkey"), "[^#].*"), Severity.MISSING, "doctor.officers");
         check(!DiskSpace.of(data, settings.minFreeDisk().toBytes()).isLow(), Severity.MISSING, "doctor.disk");
         checkSucceeds(() -> {
             LocalDate end = OfflineNode.lastCalendarDay(settings);
             check(end.isAfter(LocalDate.now(settings.zone()).plusDays(60)), Severity.MISSING, "doctor.calendar", end);
         });
+    }
+
+    private void checkWitnessQuorum(Path file) throws IOException {
+        if (Files.notExists(file)) {
+            return; // the node writes it at its first start
+        }
+        try {
+            WitnessPolicy policy = WitnessPolicy.parse(Files.readString(file));
+            int witnesses = policy.countingWitnesses();
+            terminal.print("doctor.tolerance", policy.toleratedLiars(), witnesses);
+            check(
+                    policy.toleratedLiars() == ByzantineQuorum.toleratedLiars(witnesses),
+                    Severity.UNSAFE,
+                    "doctor.quorum",
+                    file,
+                    ByzantineQuorum.size(witnesses),
+                    witnesses);
+        } catch (MalformedTextException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
     }
 
     private static boolean hasLine(Path file, String pattern) {

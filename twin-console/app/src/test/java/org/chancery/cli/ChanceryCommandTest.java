@@ -44,7 +44,7 @@ class ChanceryCommandTest {
     @CsvSource({
         "unknown, chancery --help",
         "run --port x, chancery run --help",
-        "cluster 4, 5 or 7 nodes",
+        "cluster 6, 5 or 7 nodes",
         "join --cluster file, --address",
         "join --renew --address host:1, either",
         "nodes list, --user",

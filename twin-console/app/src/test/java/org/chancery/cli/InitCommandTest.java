@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.terminal.ExitCodes;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,24 @@ class InitCommandTest {
     void invalidInputWritesNothing(String secrets, String url, String secondAdministrator, String error) {
         assertThat(init(secrets, url, secondAdministrator).text()).contains(error, "Nothing was changed");
         assertThat(home).isEmptyDirectory();
+    }
+
+    @Test
+    void doctorReportsAQuorumThatOneLiarCanSplit() throws IOException {
+        init("secrets", "https://localhost:1", "bob");
+        ClusterSetup.bootstrap(
+                "chancery.test/main",
+                IntStream.rangeClosed(1, 5)
+                        .mapToObj(node -> new ClusterSetup.NodeSpec(home.resolve("node-" + node), "127.0.0.1", node))
+                        .toList(),
+                SigningConfig.ED25519_ONLY);
+        String policy = Files.readString(home.resolve("node-1/witnesses.policy"));
+
+        Files.writeString(home.resolve("data/witnesses.policy"), policy);
+        assertThat(doctor().text()).contains("receipts tolerate: 1 of 5").doesNotContain("too few cosignatures");
+
+        Files.writeString(home.resolve("data/witnesses.policy"), policy.replace("witnesses 4", "witnesses 3"));
+        assertThat(doctor().text()).contains("receipts tolerate: 0 of 5", "Require 4 of the 5 witnesses");
     }
 
     private CommandRun init(String secrets, String url, String secondAdministrator) {

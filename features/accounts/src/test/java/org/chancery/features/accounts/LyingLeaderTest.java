@@ -29,6 +29,7 @@ import org.chancery.features.accounts.bank.OrderVerifier;
 import org.chancery.features.accounts.bank.Pain001Codec;
 import org.chancery.features.accounts.bank.PaymentOrder;
 import org.chancery.features.accounts.bank.SimulatedBank;
+import org.chancery.ledger.ByzantineQuorum;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerEntry;
 import org.junit.jupiter.api.AfterAll;
@@ -432,6 +433,6 @@ class LyingLeaderTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 4", "7, 5", "10, 7"})
     void quorumIsTwoFPlusOneOfThreeFPlusOne(int witnesses, int quorum) {
-        assertThat(FinalityProof.quorum(witnesses)).isEqualTo(quorum);
+        assertThat(ByzantineQuorum.size(witnesses)).isEqualTo(quorum);
     }
 }

@@ -46,7 +46,7 @@ public final class ClusterSetup {
      * Creates the data directories of a new cluster.
      *
      * @param origin the log's name
-     * @param specs the nodes; an odd number, since four tolerate no more failures than three
+     * @param specs the nodes; three tolerate a crash, and four also a witness that lies
      * @param signing signing keys in addition to Ed25519; must match each node's settings
      * @throws LedgerException.Unavailable if a directory already holds a voter or is not writable; existing files are
      *     unchanged
