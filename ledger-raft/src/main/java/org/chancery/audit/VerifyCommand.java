@@ -32,6 +32,7 @@ import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.RecordedKeyEvent;
 import org.chancery.ledger.verify.SideReceiptText;
+import org.chancery.ledger.verify.SignedRoster;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.ledger.verify.WitnessPolicy;
@@ -152,7 +153,15 @@ public final class VerifyCommand {
         ReceiptVerifier verifier = new ReceiptVerifier(trust);
         List<FileVerdict> verdicts = FileVerdict.verifyAll(files, new CaseProofVerifier(verifier), trust.policy());
         FileVerdict file = verdicts.getFirst();
+        List<MemberSignatureReport> signatures = checkSignatures(file, directory, request);
+        Optional<MemberSignatureReport> refuted =
+                signatures.stream().filter(MemberSignatureReport::refuted).findFirst();
+        if (refuted.isPresent()) {
+            out.println(refuted.get().line());
+            return NOT_VALID;
+        }
         printVerdict(file, trust, request);
+        signatures.forEach(signature -> out.println(signature.line()));
         out.println(messages.format("trust", request.trustAnchor(directory)));
         if (files.size() > 1) {
             out.println(messages.format("file", file.name()));
@@ -166,6 +175,16 @@ public final class VerifyCommand {
             throw new IllegalStateException("cannot parse a verified receipt", e);
         }
         return file.isValid() ? VALID : NOT_VALID;
+    }
+
+    private List<MemberSignatureReport> checkSignatures(FileVerdict file, Path directory, VerifyOptions request)
+            throws CannotVerifyException {
+        Optional<SignedRoster> roster = load(directory, request.members(), SignedRoster::parse, "error.members");
+        try {
+            return MemberSignatureReport.of(file, roster.map(SignedRoster::roster), messages);
+        } catch (MalformedTextException e) {
+            throw new IllegalStateException("cannot parse a verified receipt", e);
+        }
     }
 
     private void printVerdict(FileVerdict file, VerifierTrust trust, VerifyOptions request) {
@@ -273,6 +292,7 @@ public final class VerifyCommand {
                 || request.keyFile().isPresent()
                 || request.history().isPresent()
                 || request.officers().isPresent()
+                || request.members().isPresent()
                 || !request.required().isEmpty()
                 || request.files().size() > 1) {
             throw new CannotVerifyException("error.certificate", "");

@@ -11,6 +11,7 @@ public enum VerifyOption {
     POLICY("FILE"),
     KEYS("FILE"),
     OFFICERS("FILE"),
+    MEMBERS("FILE"),
     REQUIRE("ALGORITHM"),
     ZONE("ZONE"),
     MODEL("FILE"),

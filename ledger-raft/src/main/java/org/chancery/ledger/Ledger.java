@@ -42,6 +42,7 @@ public interface Ledger extends TileReader, AutoCloseable {
      * @throws LedgerException.UnknownOutcome the entry may still be committed; call {@link #find} once a later append
      *     has succeeded
      * @throws LedgerException.TooLarge nothing was changed; the entry can never be appended
+     * @throws LedgerException.Invalid nothing was changed; the entry breaks a rule of the {@link #consortium}
      */
     AppendResult append(LedgerEntry entry, long term);
 
@@ -113,6 +114,11 @@ public interface Ledger extends TileReader, AutoCloseable {
 
     /** Returns messaging to members in other processes; empty if all members run in this process. */
     Optional<ClusterMessaging> messaging();
+
+    /** Returns the organisations that share this ledger; empty for a ledger that cannot have any, such as a shard. */
+    default Optional<Consortium> consortium() {
+        return Optional.empty();
+    }
 
     /** Returns the witnesses of this log and their signatures. */
     WitnessService witnesses();

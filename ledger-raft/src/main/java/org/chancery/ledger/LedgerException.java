@@ -54,6 +54,20 @@ public abstract sealed class LedgerException extends RuntimeException {
         }
     }
 
+    /** The entry breaks a rule of the consortium. Nothing was changed. */
+    public static final class Invalid extends LedgerException {
+        private final transient Violation violation;
+
+        public Invalid(Violation violation) {
+            super("The entry is invalid, and nothing was changed. " + violation, null);
+            this.violation = violation;
+        }
+
+        public Violation violation() {
+            return violation;
+        }
+    }
+
     /** A file of the permanent store is damaged. The node refuses to start. */
     public static final class DamagedStore extends LedgerException {
         private final String file;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
@@ -96,7 +97,16 @@ public record RecordOpening(List<String> lines) {
         if (!isConfidential(leaf.publicPart()) || leaf.privatePart().length == 0) {
             return NONE;
         }
-        byte[] plain = cipher.decrypt(leaf.id(), leaf.privatePart());
+        return read(leaf.id(), cipher.decrypt(leaf.id(), leaf.privatePart()));
+    }
+
+    /**
+     * Reads the opening at the start of a decrypted private part.
+     *
+     * @return {@link #NONE} if there is none
+     * @throws LedgerException.Unreadable if it is damaged
+     */
+    public static RecordOpening read(UUID record, byte[] plain) {
         int end = lengthIn(plain);
         if (end == 0) {
             return NONE;
@@ -105,7 +115,7 @@ public record RecordOpening(List<String> lines) {
                 new InflaterInputStream(new ByteArrayInputStream(plain, ENVELOPE_HEADER, end - ENVELOPE_HEADER))) {
             return parse(new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new LedgerException.Unreadable("The opening of record " + leaf.id() + " is damaged", e);
+            throw new LedgerException.Unreadable("The opening of record " + record + " is damaged", e);
         }
     }
 

@@ -3,8 +3,10 @@ package org.chancery.ledger.raft.consensus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,7 +31,7 @@ import org.chancery.ledger.raft.transport.RpcRequestCodec;
  * Appends every committed record to this voter's permanent store, producing the same leaf on every voter.
  *
  * <p>Results depend only on the Raft log. A record produces no leaf if it reaches the log in a different term from the
- * one it was decided in, or if it is a duplicate. A Raft entry may carry several records, each checked separately. The
+ * one it was decided in, if it is a duplicate, or if the {@link EntryFilter} rejects it. A Raft entry may carry several records, each checked separately. The
  * applied Raft index is stored with the leaf, so a restart resumes there and reapplying is idempotent.
  *
  * <p>The store is the snapshot: taking one syncs it. A voter that needs purged entries copies the leaves from the
@@ -44,6 +46,8 @@ public final class LedgerStateMachine extends DurableStateMachine {
     private final Runnable leafListener;
     private final LeafTransfer.Source peers;
     private final Consumer<LedgerException> failureListener;
+
+    private volatile EntryFilter filter = EntryFilter.NONE;
 
     /** Whether a change failed while the voter was closing. Accessed only by the apply thread. */
     private boolean abandoned;
@@ -74,6 +78,11 @@ public final class LedgerStateMachine extends DurableStateMachine {
         // Recovered data may not be durable yet, and Raft is about to rely on it.
         store.sync();
         startAfter(appliedPosition());
+    }
+
+    /** Sets the filter. Call it before Raft starts. */
+    public void setFilter(EntryFilter entryFilter) {
+        filter = entryFilter;
     }
 
     @Override
@@ -124,9 +133,8 @@ public final class LedgerStateMachine extends DurableStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto raftEntry = transaction.getLogEntry();
-        List<EntryProposal> proposals =
-                ProposalBatch.decode(raftEntry.getStateMachineLogEntry().getLogData());
-        if (!tryApply(() -> apply(proposals, raftEntry.getTerm(), raftEntry.getIndex()))) {
+        ByteString data = raftEntry.getStateMachineLogEntry().getLogData();
+        if (!tryApply(() -> apply(data, raftEntry.getTerm(), raftEntry.getIndex()))) {
             return CompletableFuture.failedFuture(new IOException("the voter has failed and is closing"));
         }
         updateLastAppliedTermIndex(raftEntry.getTerm(), raftEntry.getIndex());
@@ -169,15 +177,44 @@ public final class LedgerStateMachine extends DurableStateMachine {
         }
     }
 
-    private void apply(List<EntryProposal> proposals, long term, long index) {
-        List<LedgerEntry> records = new ArrayList<>(proposals.size());
-        for (EntryProposal proposal : proposals) {
+    /** In a consortium, a malformed entry is one invalid record. Otherwise its author could stop every voter for good. */
+    private List<EntryProposal> decode(ByteString data, long term) {
+        try {
+            return ProposalBatch.decode(data);
+        } catch (IllegalArgumentException malformed) {
+            if (!filter.isActive()) {
+                throw malformed;
+            }
+            return List.of(new EntryProposal(term, new LedgerEntry(new UUID(0, 0), new byte[0], data.toByteArray())));
+        }
+    }
+
+    /**
+     * Removes an invalid record and all after it. If later ones were stored, a restart within this Raft entry would
+     * validate the invalid one again, on a different log.
+     */
+    private void reject(List<LedgerEntry> records, EntryFilter.Rejection rejection) {
+        List<LedgerEntry> rejected = records.subList(rejection.position(), records.size());
+        dispatcher.onRejected(rejected.removeFirst().id(), new LedgerException.Invalid(rejection.violation()));
+        rejected.forEach(entry -> dispatcher.onRejected(
+                entry.id(), new LedgerException.NoQuorum("it was sent together with an invalid record")));
+        rejected.clear();
+    }
+
+    private void apply(ByteString data, long term, long index) {
+        List<LedgerEntry> records = new ArrayList<>();
+        for (EntryProposal proposal : decode(data, term)) {
             if (proposal.decisionTerm() == term) {
                 records.add(proposal.entry());
             } else {
                 dispatcher.onRejected(
                         proposal.entry().id(), new LedgerException.StaleTerm(proposal.decisionTerm(), term));
             }
+        }
+        if (index > store.lastApplied().index()) {
+            filter.findFirstInvalid(records, term, data).ifPresent(rejection -> reject(records, rejection));
+        } else if (filter.isActive()) { // applied before, so a record without a leaf was rejected
+            records.removeIf(entry -> store.find(entry.id()).isEmpty());
         }
         long next = store.size();
         for (int i = 0; i < records.size(); i++) {
@@ -227,15 +264,24 @@ public final class LedgerStateMachine extends DurableStateMachine {
     @Override
     protected CompletableFuture<TermIndex> copyFrom(RaftPeerProto leader) {
         peers.registerLeader(leader);
-        return LeafTransfer.copyAsync(peers, leader.getId(), this::appendCopied, store)
+        return LeafTransfer.copyAsync(
+                        peers,
+                        leader.getId(),
+                        leaf -> appendCopied(leaf, leader.getId().toStringUtf8()),
+                        store)
                 .thenApply(this::onCopyComplete)
                 .whenComplete((position, failure) -> onCopyFailed(failure));
     }
 
-    /** Appends a leaf copied from a peer's store. */
-    private void appendCopied(Leaf leaf) {
+    /** Appends a leaf copied from a peer's store. An invalid one ends the copy, and the voter waits for another leader. */
+    private void appendCopied(Leaf leaf, String leader) {
+        AtomicBoolean invalid = new AtomicBoolean();
         applyLocked(() -> {
             if (leaf.index() != store.head().size()) {
+                return;
+            }
+            if (!filter.acceptsCopy(leaf, leader)) {
+                invalid.set(true);
                 return;
             }
             observer.onEntry(leaf.index(), leaf.id(), leaf.publicPart());
@@ -243,6 +289,9 @@ public final class LedgerStateMachine extends DurableStateMachine {
                 onLeafAdded(leaf);
             }
         });
+        if (invalid.get()) {
+            throw new IllegalStateException(leader + " has sent an invalid leaf " + leaf.index());
+        }
     }
 
     private TermIndex onCopyComplete(TermIndex position) {

@@ -13,6 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -43,6 +45,7 @@ import org.chancery.ledger.raft.keys.LogKeyFiles;
 import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.LoopbackPorts;
+import org.chancery.ledger.raft.membership.MemberKey;
 import org.chancery.ledger.raft.membership.RaftMembership;
 import org.chancery.ledger.raft.voter.GroupTopology;
 import org.chancery.ledger.raft.voter.LedgerStatusCollector;
@@ -76,12 +79,14 @@ public final class LocalVoterGroup implements AutoCloseable {
     private final Clock clock;
     private final GroupTopology topology;
     private final Map<String, VoterSlot> slots = new LinkedHashMap<>();
-    private final Map<String, VoterLedger> ledgers = new LinkedHashMap<>();
+    private final Map<String, MainLedger> ledgers = new LinkedHashMap<>();
     private final SubjectKeyStore subjectKeys;
     private final GroupKeyManager keys;
     private final Optional<LogKeyCoordinator> keyCoordinator;
     private final WitnessRegistry witnesses;
     private final Map<String, DiskSpaceMonitor> diskMonitors;
+    private final ScheduledExecutorService rosterRecorder = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("roster-recorder").factory());
     private volatile Supplier<RaftMembership> membership;
 
     private LocalVoterGroup(LedgerNodeConfig config, RaftSettings settings, Clock clock, boolean changesKeys) {
@@ -92,7 +97,7 @@ public final class LocalVoterGroup implements AutoCloseable {
         for (VoterSlot slot : topology.localVoters()) {
             slot.directory().create();
             slots.put(slot.id(), slot);
-            ledgers.put(slot.id(), new VoterLedger(slot, this));
+            ledgers.put(slot.id(), new MainLedger(slot, this));
         }
         this.keys = new GroupKeyManager(config, slots.values(), topology.nodes());
         this.keyCoordinator = topology.nodes()
@@ -159,6 +164,9 @@ public final class LocalVoterGroup implements AutoCloseable {
             group.awaitReady();
             group.keyCoordinator.filter(coordinator -> !changesKeys).ifPresent(LogKeyCoordinator::start);
             group.diskMonitors.values().forEach(DiskSpaceMonitor::start);
+            MainLedger main = group.ledgers.get(group.first().id());
+            group.rosterRecorder.scheduleWithFixedDelay(
+                    () -> main.recordNewRoster(config, clock), 1, 1, TimeUnit.SECONDS);
             return group;
         } catch (RuntimeException e) {
             try {
@@ -223,6 +231,10 @@ public final class LocalVoterGroup implements AutoCloseable {
     /** The verifier key of the log (C2SP signed-note), one line. */
     public String verifierKey() {
         return keys.verifierKey().text();
+    }
+
+    MemberKey memberKey(String voter) {
+        return keys.memberKey(voter);
     }
 
     Optional<Instant> logKeyAddedAt() {
@@ -420,6 +432,7 @@ public final class LocalVoterGroup implements AutoCloseable {
     @Override
     public void close() {
         diskMonitors.values().forEach(DiskSpaceMonitor::close); // first, or it could restart a voter
+        rosterRecorder.shutdown();
         keyCoordinator.ifPresent(LogKeyCoordinator::close);
         closeAll();
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
@@ -17,6 +18,8 @@ import org.chancery.ledger.raft.consensus.CheckpointSigner;
 import org.chancery.ledger.raft.consensus.LedgerStateMachine;
 import org.chancery.ledger.raft.consensus.RaftSettings;
 import org.chancery.ledger.raft.consensus.RaftVoter;
+import org.chancery.ledger.raft.consortium.ConsortiumFilter;
+import org.chancery.ledger.raft.consortium.RaftSenderInterceptor;
 import org.chancery.ledger.raft.keys.GroupKeyManager;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.LoopbackPorts;
@@ -97,6 +100,9 @@ record VoterLauncher(
                 directory.checkpoint(),
                 clock,
                 signed -> witnesses.main().offer(signed, new LocalLogView(store, keys.cipher())));
+        ConsortiumFilter consortium = new ConsortiumFilter(membership.origin(), store, keys.cipher(), directory, clock);
+        Parameters tls = keys.tls(slot.id());
+        nodes.ifPresent(list -> new RaftSenderInterceptor(list, consortium).install(tls));
         SubjectKeyStateMachine[] keyMachine = new SubjectKeyStateMachine[1];
         SideLedgerRegistry sideLedgers =
                 new SideLedgerRegistry(slot, members, keys::requireLogKey, keys.cipher(), witnesses::forShard, clock);
@@ -105,7 +111,7 @@ record VoterLauncher(
                     slot.id(),
                     members,
                     settings.properties(directory, membership.address(slot.id()), membership.isFirst(slot.id())),
-                    keys.tls(slot.id()),
+                    tls,
                     store,
                     peers -> {
                         keyMachine[0] = new SubjectKeyStateMachine(directory, peers.apply(keyStorage.group()));
@@ -118,6 +124,7 @@ record VoterLauncher(
                                 signer::onLeafAdded,
                                 peers.apply(ledgerStorage.group()),
                                 slot::markFailed);
+                        machine.setFilter(consortium);
                         List<RaftVoter.GroupSpec> specs = new ArrayList<>();
                         specs.add(new RaftVoter.GroupSpec(
                                 "ledger", membership.group(ledgerStorage.group(), newcomer), machine));
@@ -129,9 +136,10 @@ record VoterLauncher(
                         return specs;
                     });
             return new RunningVoter(
-                    voter, keyMachine[0], signer, sideLedgers, keys.cipher(), nodes, slot.rpc(), directory);
+                    voter, keyMachine[0], signer, sideLedgers, keys.cipher(), consortium, nodes, slot.rpc(), directory);
         } catch (RuntimeException e) {
             signer.close();
+            consortium.close();
             close(sideLedgers);
             throw e;
         }

@@ -44,11 +44,6 @@ class VoterLedger implements Ledger {
     private final PublishedCheckpointSelector checkpointSelector = new PublishedCheckpointSelector();
     private final SideLedgerService sideLedgers;
 
-    /** Creates the view of the main ledger. */
-    VoterLedger(VoterSlot slot, LocalVoterGroup group) {
-        this(slot, slot.dispatcher(), group, new DefaultSideLedgerService(slot, group));
-    }
-
     VoterLedger(VoterSlot slot, LeafDispatcher dispatcher, LocalVoterGroup group, SideLedgerService sideLedgers) {
         this.slot = slot;
         this.dispatcher = dispatcher;

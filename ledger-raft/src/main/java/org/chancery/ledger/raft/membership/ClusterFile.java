@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.NodeRole;
 import org.chancery.ledger.raft.storage.DataFiles;
@@ -87,6 +89,18 @@ public record ClusterFile(
         roles = roles.entrySet().stream()
                 .filter(role -> ids.contains(role.getKey()) && role.getValue() != NodeRole.ENGINE)
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Returns the name of the listed or removed node that has this certificate. */
+    public Optional<String> findVoter(Certificate certificate) {
+        return Stream.concat(
+                        nodes.stream()
+                                .filter(node -> node.certificate().equals(certificate))
+                                .map(NodeEntry::id),
+                        removed.stream()
+                                .filter(node -> node.certificate().equals(certificate))
+                                .map(RemovedNode::id))
+                .findFirst();
     }
 
     public static Path pathIn(Path data) {

@@ -41,6 +41,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.raft.storage.DataFiles;
@@ -58,11 +59,13 @@ public final class MemberKey {
     private static final int CERTIFICATE_DAYS = 36_500;
 
     private final AsymmetricCipherKeyPair pair;
+    private final PrivateKey secret;
     private final KeyStore store;
     private final char[] password;
 
-    private MemberKey(AsymmetricCipherKeyPair pair, KeyStore store, char[] password) {
+    private MemberKey(AsymmetricCipherKeyPair pair, PrivateKey secret, KeyStore store, char[] password) {
         this.pair = pair;
+        this.secret = secret;
         this.store = store;
         this.password = password;
     }
@@ -154,11 +157,25 @@ public final class MemberKey {
 
     /** Signs the text (ECDSA with SHA-256, DER in Base64); verifiable with the certificate. */
     String sign(byte[] text) {
+        return Base64.getEncoder().encodeToString(sign("SHA256withECDSA", text));
+    }
+
+    /** Signs as the node of an organisation. */
+    public MemberSignature sign(String node, MemberSignature.Claims claims) {
+        return MemberSignature.create(node, claims, text -> sign(MemberSignature.ALGORITHM, text));
+    }
+
+    /** Returns a member's public key as a {@link MemberRoster} lists it. */
+    public static String rosterKey(X509Certificate member) {
+        return Base64.getEncoder().encodeToString(member.getPublicKey().getEncoded());
+    }
+
+    private byte[] sign(String algorithm, byte[] text) {
         try {
-            Signature signer = Signature.getInstance("SHA256withECDSA");
-            signer.initSign((PrivateKey) store.getKey(ALIAS, password));
+            Signature signer = Signature.getInstance(algorithm);
+            signer.initSign(secret);
             signer.update(text);
-            return Base64.getEncoder().encodeToString(signer.sign());
+            return signer.sign();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("a loaded key store cannot be used", e);
         }
@@ -243,6 +260,7 @@ public final class MemberKey {
                 keys.getCertificate(ALIAS).getPublicKey().getEncoded()));
         return new MemberKey(
                 new AsymmetricCipherKeyPair(publicKey, PrivateKeyFactory.createKey(secret.getEncoded())),
+                secret,
                 keys,
                 password);
     }

@@ -60,6 +60,16 @@ public record VoterDirectory(Path root) {
         DataFiles.deleteIfExists(progressFile());
     }
 
+    /** The state of the consortium's validator. It is rebuilt from the store if it is missing. */
+    public Path validatorState() {
+        return root.resolve("validator");
+    }
+
+    /** The evidence of invalid entries. */
+    public Path rejectedEntries() {
+        return root.resolve("rejected");
+    }
+
     public Path keys() {
         return root.resolve("keys");
     }

@@ -155,10 +155,13 @@ public final class PeerRpc implements ClusterMessaging {
                 .isEmpty();
     }
 
-    /** Returns the other members, oldest record format first; on a tie, standbys come last. */
+    /** Returns the other members that may lead, oldest record format first; on a tie, standbys come last. */
     List<RaftPeer> leaderCandidates() {
         RunningVoter running = slot.requireRunning();
         return running.voter().membership().others(slot.id()).stream()
+                .filter(peer -> !running.consortium()
+                        .excludedLeaders()
+                        .contains(peer.getId().toString()))
                 .sorted(Comparator.comparing(peer -> isStandby(peer.getId().toString())))
                 .sorted(Comparator.comparing(peer -> running.peerHeads()
                         .map(others -> others.format(peer.getId().toString()))

@@ -7,6 +7,7 @@ import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.raft.consensus.CheckpointSigner;
 import org.chancery.ledger.raft.consensus.LedgerReplica;
 import org.chancery.ledger.raft.consensus.RaftVoter;
+import org.chancery.ledger.raft.consortium.ConsortiumFilter;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyStateMachine;
@@ -20,6 +21,7 @@ public final class RunningVoter implements AutoCloseable {
     private final LedgerReplica main;
     private final SideLedgerRegistry sideLedgers;
     private final GroupCipher cipher;
+    private final ConsortiumFilter consortium;
     private final Optional<LeaderPlacement> leaderPlacement;
     private final Optional<FastFailoverDetector> failoverDetector;
     private final Optional<MembershipReconciler> reconciler;
@@ -37,6 +39,7 @@ public final class RunningVoter implements AutoCloseable {
             CheckpointSigner signer,
             SideLedgerRegistry sideLedgers,
             GroupCipher cipher,
+            ConsortiumFilter consortium,
             Optional<ClusterNodeRegistry> nodes,
             PeerRpc rpc,
             VoterDirectory directory) {
@@ -51,6 +54,7 @@ public final class RunningVoter implements AutoCloseable {
         this.sideLedgers = sideLedgers;
         sideLedgers.onVoterStarted(voter, main, nodes.isPresent());
         this.cipher = cipher;
+        this.consortium = consortium;
     }
 
     public RaftVoter voter() {
@@ -76,6 +80,10 @@ public final class RunningVoter implements AutoCloseable {
     /** Returns its side ledger replicas. */
     public SideLedgerRegistry sideLedgers() {
         return sideLedgers;
+    }
+
+    public ConsortiumFilter consortium() {
+        return consortium;
     }
 
     public GroupCipher cipher() {
@@ -130,7 +138,8 @@ public final class RunningVoter implements AutoCloseable {
         reconciler.ifPresent(MembershipReconciler::close);
         peerHeads.ifPresent(PeerHeadPoller::close);
         main.signer().close();
-        try (sideLedgers) {
+        try (sideLedgers;
+                consortium) {
             sideLedgers.stop();
             voter.close();
         }

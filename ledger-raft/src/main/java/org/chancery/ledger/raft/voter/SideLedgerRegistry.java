@@ -239,7 +239,7 @@ public final class SideLedgerRegistry implements AutoCloseable {
     }
 
     /** Returns this voter's shard replicas. */
-    List<LedgerReplica> shards() {
+    public List<LedgerReplica> shards() {
         return shards.keySet().stream().flatMap(name -> replica(name).stream()).toList();
     }
 

@@ -1,0 +1,56 @@
+package org.chancery.ledger;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The organisations that share a ledger, as their officers have signed it. The format is specified in {@code
+ * docs/reference/consortium.md}.
+ *
+ * @param log the origin of the main ledger
+ * @param number 1 for the first roster; each change adds one
+ * @param rules the version of the rules by which members validate the entries after this roster
+ */
+public record MemberRoster(String log, int number, int rules, List<Member> members) {
+
+    /**
+     * One organisation.
+     *
+     * @param host the host name at which its users sign in
+     * @param nodeKeys its nodes' P-256 keys by voter name, each a SubjectPublicKeyInfo (RFC 5480) in base64
+     * @param departments the organisation codes of its users; {@code public} stands for citizens and companies
+     * @param officers the verifier keys (C2SP signed-note) of the people who sign rosters for it
+     */
+    public record Member(
+            String name, String host, Map<String, String> nodeKeys, Set<String> departments, List<String> officers) {
+
+        public Member {
+            nodeKeys = Map.copyOf(nodeKeys);
+            departments = Set.copyOf(departments);
+            officers = List.copyOf(officers);
+        }
+    }
+
+    public MemberRoster {
+        members = List.copyOf(members);
+    }
+
+    /** Returns whether there is more than one organisation. Each then has exactly one node. */
+    public boolean isShared() {
+        return members.size() > 1;
+    }
+
+    public Optional<Member> findByDepartment(String department) {
+        return members.stream()
+                .filter(member -> member.departments().contains(department))
+                .findFirst();
+    }
+
+    public Optional<Member> findByNode(String node) {
+        return members.stream()
+                .filter(member -> member.nodeKeys().containsKey(node))
+                .findFirst();
+    }
+}

@@ -1,0 +1,157 @@
+package org.chancery.ledger;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An organisation's signature on a record of one of its users: a compact JWS (RFC 7515) with ES256 (RFC 7518 §3.4), in
+ * the record's {@code actor.jws}. Only the form in {@code docs/reference/consortium.md} is accepted.
+ *
+ * @param node the voter whose key signed
+ */
+public record MemberSignature(String node, Claims claims, String jws) {
+
+    /** The JCA name of ES256. */
+    public static final String ALGORITHM = "SHA256withECDSAinP1363Format";
+
+    private static final String HEADER = "{\"alg\":\"ES256\",\"kid\":\"%s\",\"typ\":\"chancery-record+jwt\"}";
+    private static final String PAYLOAD =
+            "{\"aud\":\"%s\",\"content\":\"%s\",\"iss\":\"%s\",\"jti\":\"%s\",\"rows\":\"%s\",\"time\":\"%s\"}";
+    private static final Pattern HEADER_PATTERN = patternOf(HEADER);
+    private static final Pattern PAYLOAD_PATTERN = patternOf(PAYLOAD);
+
+    /** In canonical JSON, {@code actor} is the first member of a record or header. A header follows its salt. */
+    private static final Pattern JWS_MEMBER = Pattern.compile(
+            "^((?:[\\w-]{22} )?\\{\"actor\":\\{(?:\"agent\":\"[\\w-]*\",)?)(?:\"jws\":\"([\\w.-]{1,2000})\",)?");
+
+    /** A public record's node signature, which precedes its first array and is added after this signature. */
+    private static final Pattern NODE_SIGNATURE = Pattern.compile("^([^\\[]*?)\"signature\":\\{[^{}\\[]*},");
+
+    /**
+     * What is signed.
+     *
+     * @param member the signing organisation
+     * @param record the record's id, which is the command's id in a command's first record
+     * @param content the result of {@link #contentHash}
+     * @param rows the hash of the private part's plaintext, without the opening
+     */
+    public record Claims(String log, String member, String record, String time, String content, String rows) {}
+
+    private static Pattern patternOf(String template) {
+        return Pattern.compile(Pattern.quote(template).replace("%s", "\\E([^\"\\\\\\p{Cntrl}]+)\\Q"));
+    }
+
+    /** @param signer returns the {@link #ALGORITHM} signature of its argument */
+    public static MemberSignature create(String node, Claims claims, UnaryOperator<byte[]> signer) {
+        String payload = PAYLOAD.formatted(
+                claims.log(), claims.content(), claims.member(), claims.record(), claims.rows(), claims.time());
+        String signed = encode(utf8(HEADER.formatted(node))) + "." + encode(utf8(payload));
+        return new MemberSignature(node, claims, signed + "." + encode(signer.apply(utf8(signed))));
+    }
+
+    /** Reads a record's signature without verifying it; empty if it is missing, malformed or in a withheld header. */
+    public static Optional<MemberSignature> find(String leaf, RecordOpening opening) {
+        Matcher member = JWS_MEMBER.matcher(
+                opening.lines().isEmpty() ? leaf : opening.lines().getFirst());
+        return member.find() ? Optional.ofNullable(member.group(2)).flatMap(MemberSignature::parse) : Optional.empty();
+    }
+
+    /** Reads a JWS without verifying it; empty if it is malformed. */
+    public static Optional<MemberSignature> parse(String jws) {
+        String[] parts = jws.split("\\.", -1);
+        if (parts.length != 3) {
+            return Optional.empty();
+        }
+        Matcher header = HEADER_PATTERN.matcher(new String(decode(parts[0]), StandardCharsets.UTF_8));
+        Matcher payload = PAYLOAD_PATTERN.matcher(new String(decode(parts[1]), StandardCharsets.UTF_8));
+        if (!header.matches() || !payload.matches()) {
+            return Optional.empty();
+        }
+        Claims claims = new Claims(
+                payload.group(1),
+                payload.group(3),
+                payload.group(4),
+                payload.group(6),
+                payload.group(2),
+                payload.group(5));
+        return Optional.of(new MemberSignature(header.group(1), claims, jws));
+    }
+
+    /**
+     * Hashes a record as it was before it was signed. This covers the actor, the case, the model and every event with
+     * its task, form and value commitments. Withheld events count through their hashes.
+     *
+     * @param opening {@link RecordOpening#NONE} for a public record
+     */
+    public static String contentHash(String leaf, RecordOpening opening) {
+        return opening.lines().isEmpty()
+                ? Sha256.base64Url(replaceJws(NODE_SIGNATURE.matcher(leaf).replaceFirst("$1"), ""))
+                : replaceJws(opening, "").commitment();
+    }
+
+    /** Returns an unsigned record's opening with this signature in its header. */
+    public RecordOpening addTo(RecordOpening opening) {
+        return replaceJws(opening, "\"jws\":\"" + jws + "\",");
+    }
+
+    private static RecordOpening replaceJws(RecordOpening opening, String member) {
+        List<String> lines = new ArrayList<>(opening.lines());
+        lines.set(0, replaceJws(lines.getFirst(), member));
+        return new RecordOpening(lines);
+    }
+
+    private static String replaceJws(String json, String member) {
+        return JWS_MEMBER.matcher(json).replaceFirst("$1" + Matcher.quoteReplacement(member));
+    }
+
+    /** Returns the organisation that has signed the claims for the roster's log. The caller compares them with the record. */
+    public Optional<MemberRoster.Member> verify(MemberRoster roster) {
+        return roster.findByNode(node)
+                .filter(member ->
+                        member.name().equals(claims.member()) && roster.log().equals(claims.log()))
+                .filter(member ->
+                        isSignedWith(Objects.requireNonNull(member.nodeKeys().get(node))));
+    }
+
+    private boolean isSignedWith(String key) {
+        int end = jws.lastIndexOf('.');
+        try {
+            Signature verifier = Signature.getInstance(ALGORITHM);
+            verifier.initVerify(KeyFactory.getInstance("EC")
+                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(key))));
+            verifier.update(utf8(jws.substring(0, end)));
+            return verifier.verify(decode(jws.substring(end + 1)));
+        } catch (GeneralSecurityException invalid) {
+            return false;
+        }
+    }
+
+    private static String encode(byte[] bytes) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    /** Returns no bytes unless the text is canonical base64url. */
+    private static byte[] decode(String text) {
+        try {
+            byte[] bytes = Base64.getUrlDecoder().decode(text);
+            return encode(bytes).equals(text) ? bytes : new byte[0];
+        } catch (IllegalArgumentException malformed) {
+            return new byte[0];
+        }
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,132 @@
+package org.chancery.ledger.raft.consortium;
+
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.RaftProtos.TransferLeadershipRequestProto;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
+
+/**
+ * Ties Raft messages to the certificate that sent them, once the ledger has a roster. A voter can then neither speak in
+ * another's name nor make the leader append an entry, so the sender of an invalid entry is its author.
+ *
+ * <p>An excluded leader cannot lead or be elected in any group. It still follows, so its own users can work.
+ */
+public final class RaftSenderInterceptor implements ServerInterceptor {
+
+    private final ClusterNodeRegistry nodes;
+    private final ConsortiumFilter filter;
+
+    public RaftSenderInterceptor(ClusterNodeRegistry nodes, ConsortiumFilter filter) {
+        this.nodes = nodes;
+        this.filter = filter;
+    }
+
+    /** Adds this interceptor to a server's parameters. Interceptors that they already contain run first. */
+    public void install(Parameters parameters) {
+        GrpcServices.Customizer existing = GrpcConfigKeys.Server.servicesCustomizer(parameters);
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters, (server, types) -> existing.customize(server.intercept(this), types));
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+            private boolean refused;
+
+            @Override
+            public void onMessage(Q message) {
+                if (!refused && filter.isActive() && !accept(message, voterOf(session))) {
+                    refused = true;
+                    call.close(
+                            Status.PERMISSION_DENIED.withDescription("this voter may not send that message"),
+                            new Metadata());
+                }
+                if (!refused) {
+                    super.onMessage(message);
+                }
+            }
+
+            @Override
+            public void onHalfClose() {
+                if (!refused) {
+                    super.onHalfClose();
+                }
+            }
+        };
+    }
+
+    /** Returns whether Raft may see the message, and notes who has proposed its entries. */
+    boolean accept(Object message, String sender) {
+        return switch (message) {
+            case AppendEntriesRequestProto append -> acceptEntries(append, sender);
+            case RequestVoteRequestProto vote -> mayLead(vote.getServerRequest(), sender);
+            case InstallSnapshotRequestProto snapshot -> mayLead(snapshot.getServerRequest(), sender);
+            case StartLeaderElectionRequestProto election -> mayLead(election.getServerRequest(), sender);
+            case TransferLeadershipRequestProto transfer ->
+                !filter.excludedLeaders().contains(sender)
+                        && !filter.excludedLeaders()
+                                .contains(transfer.getNewLeader().getId().toStringUtf8());
+            case RaftClientRequestProto request ->
+                request.hasRead() || request.hasStaleRead() || !isMainLedger(request.getRpcRequest());
+            default -> true;
+        };
+    }
+
+    private boolean acceptEntries(AppendEntriesRequestProto append, String sender) {
+        if (!mayLead(append.getServerRequest(), sender)) {
+            return false;
+        }
+        if (isMainLedger(append.getServerRequest())) {
+            for (LogEntryProto entry : append.getEntriesList()) {
+                // A leader passes on the entries of earlier terms without having validated them.
+                if (entry.hasStateMachineLogEntry() && entry.getTerm() == append.getLeaderTerm()) {
+                    filter.proposers()
+                            .add(
+                                    entry.getTerm(),
+                                    entry.getStateMachineLogEntry().getLogData(),
+                                    sender);
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean mayLead(RaftRpcRequestProto request, String sender) {
+        return request.getRequestorId().toStringUtf8().equals(sender)
+                && !filter.excludedLeaders().contains(sender);
+    }
+
+    private boolean isMainLedger(RaftRpcRequestProto request) {
+        return request.getRaftGroupId()
+                .getId()
+                .equals(nodes.membership().ledgerGroup().toByteString());
+    }
+
+    /** Returns a name that no voter has if the certificate is unknown. */
+    private String voterOf(SSLSession session) {
+        try {
+            return nodes.current().findVoter(session.getPeerCertificates()[0]).orElse("?");
+        } catch (SSLPeerUnverifiedException e) {
+            return "?";
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package org.chancery.ledger.raft.group;
+
+import java.nio.file.Files;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
+import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.Consortium;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.MemberSignature;
+import org.chancery.ledger.RejectedEntry;
+import org.chancery.ledger.raft.consortium.ConsortiumFilter;
+import org.chancery.ledger.raft.consortium.RosterFile;
+import org.chancery.ledger.raft.consortium.RosterRecord;
+import org.chancery.ledger.raft.voter.VoterSlot;
+import org.chancery.ledger.verify.SignedRoster;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One voter's view of the consortium. It prechecks the voter's appends, and records a new roster from the data directory
+ * when the voter leads. It survives voter restarts.
+ */
+final class DefaultConsortium implements Consortium {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DefaultConsortium.class);
+
+    private final VoterSlot slot;
+    private final LocalVoterGroup group;
+
+    /** Keeps a roster from overtaking an entry that was prechecked under the one before. */
+    private final ReadWriteLock rosterLock = new ReentrantReadWriteLock();
+
+    private volatile String lastProblem = "";
+
+    DefaultConsortium(VoterSlot slot, LocalVoterGroup group) {
+        this.slot = slot;
+        this.group = group;
+    }
+
+    private ConsortiumFilter filter() {
+        return slot.requireRunning().consortium();
+    }
+
+    @Override
+    public Optional<MemberRoster> roster() {
+        return filter().roster();
+    }
+
+    @Override
+    public String node() {
+        return slot.id();
+    }
+
+    @Override
+    public MemberSignature sign(MemberSignature.Claims claims) {
+        return group.memberKey(slot.id()).sign(slot.id(), claims);
+    }
+
+    @Override
+    public List<RejectedEntry> rejectedEntries() {
+        return filter().rejectedEntries();
+    }
+
+    @Override
+    public Set<String> excludedLeaders() {
+        return filter().excludedLeaders();
+    }
+
+    /** Runs an append, unless one of its entries fails the precheck. */
+    <T> T appendChecked(List<LedgerEntry> entries, long term, Supplier<T> append) {
+        rosterLock.readLock().lock();
+        try {
+            entries.forEach(entry -> filter().precheck(entry, term));
+            return append.get();
+        } finally {
+            rosterLock.readLock().unlock();
+        }
+    }
+
+    /** Records the roster in the data directory, if it is new and this voter leads. A problem is logged once. */
+    void recordNewRoster(LedgerNodeConfig config, MainLedger ledger, Clock clock) {
+        RosterFile file = RosterFile.in(config.data());
+        try {
+            Optional<Long> term = Files.exists(file.file()) ? ledger.writableTerm() : Optional.empty();
+            if (term.isEmpty() || ledger.head().size() == 0) {
+                return;
+            }
+            SignedRoster signed = file.read();
+            if (signed.roster().number() > roster().map(MemberRoster::number).orElse(0)) {
+                findProblem(signed, config)
+                        .ifPresentOrElse(
+                                problem -> report(file.file() + " was not recorded: " + problem),
+                                () -> append(
+                                        RosterRecord.create(signed, slot.id(), term.get(), clock.instant()),
+                                        term.get(),
+                                        ledger));
+            }
+        } catch (LedgerException e) {
+            report(e.getMessage());
+        }
+    }
+
+    private Optional<String> findProblem(SignedRoster signed, LedgerNodeConfig config) {
+        if (signed.roster().isShared()
+                && !slot.requireRunning().sideLedgers().shards().isEmpty()) {
+            return Optional.of("the records of shards are not validated, so a ledger with shards cannot be shared");
+        }
+        return signed.findProblem(config.origin(), roster())
+                .or(() -> RosterFile.findMismatch(signed.roster(), config.data()));
+    }
+
+    private void append(LedgerEntry entry, long term, MainLedger ledger) {
+        rosterLock.writeLock().lock();
+        try {
+            AppendResult leaf = ledger.appendUnchecked(entry, term);
+            slot.dispatcher().forwardToListener(ledger.leaf(leaf.index()));
+            LOG.info("A new roster is in force from entry {} on", leaf.index());
+        } finally {
+            rosterLock.writeLock().unlock();
+        }
+    }
+
+    private void report(String problem) {
+        if (!problem.equals(lastProblem)) {
+            lastProblem = problem;
+            LOG.warn(problem);
+        }
+    }
+}
