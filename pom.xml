@@ -108,6 +108,12 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <!-- The version that Spring Security uses. -->
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>10.11.2</version>
+      </dependency>
       <!-- Order matters: the first declaration of an artifact wins. Vaadin's BOM also names test libraries, so Spring
            Boot's versions of those come first. -->
       <dependency>

@@ -45,6 +45,11 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.witness }} holds two conflicting signed checkpoints."
+      - alert: ChanceryInvalidRecord
+        expr: chancery_rejected_records > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has rejected an invalid record. Its leader may be lying; see the Ledger page."
       - alert: ChanceryDeviation
         expr: delta(chancery_deviations[15m]) > 0
         labels: {severity: ticket}

@@ -59,10 +59,8 @@
       <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
-      <!-- The version that Spring Security uses. -->
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
-      <version>10.11.2</version>
     </dependency>
     <dependency>
       <groupId>com.authlete</groupId>

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class EngineMessagesTest {
 
     private static final Pattern CODE = Pattern.compile(
-            "\"((?:data|operation|field|model|form|task|case|person|rest|audit|integrity|nodes|shards|document|release|erasure|households|notification|scenario|bpmn|unrunnable|advice|table)\\.[a-z-]+[a-z])\"");
+            "\"((?:consortium|data|operation|field|model|form|task|case|person|rest|audit|integrity|nodes|shards|document|release|erasure|households|notification|scenario|bpmn|unrunnable|advice|table)\\.[a-z-]+[a-z])\"");
     private static final Pattern KIND = Pattern.compile("super\\(\"([a-z-]+)\"");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{[a-zA-Z]+}");
 

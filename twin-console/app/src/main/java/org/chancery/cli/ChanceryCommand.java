@@ -73,6 +73,7 @@ public final class ChanceryCommand {
                 .addSubcommand(new UserCommand(terminal))
                 .addSubcommand(new RecoverAdminCommand(terminal))
                 .addSubcommand(new NodesCommand(terminal))
+                .addSubcommand(new MembersCommand(terminal))
                 .addSubcommand(new ShardsCommand(terminal))
                 .addSubcommand(VerifySubcommand.create(terminal))
                 .addSubcommand(new WitnessCommand(

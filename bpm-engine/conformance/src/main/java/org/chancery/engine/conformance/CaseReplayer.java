@@ -56,6 +56,7 @@ final class CaseReplayer {
     private Optional<ModelRef> publicModel = Optional.empty();
     private Optional<RecordStep> last = Optional.empty();
     private Optional<ModuleChecker.Task> startedTask = Optional.empty();
+    private boolean completedUserTask;
     /**
      * The first entry that cannot be checked, because of a missing model, an unreadable record or a checker failure.
      */
@@ -92,6 +93,11 @@ final class CaseReplayer {
         return startedTask;
     }
 
+    /** Returns whether the last transition completed a user task. */
+    boolean hasCompletedUserTask() {
+        return completedUserTask;
+    }
+
     /** Returns whether checking has stopped, for both deviations and omissions. */
     boolean isUncheckable() {
         return checkableUntil < Long.MAX_VALUE;
@@ -113,6 +119,7 @@ final class CaseReplayer {
      */
     void apply(RecordStep step) {
         startedTask = Optional.empty();
+        completedUserTask = false;
         try {
             if (DeviationRecordChecker.accepts(step)) {
                 last = Optional.of(step);
@@ -501,6 +508,7 @@ final class CaseReplayer {
 
     private void endActivity(RecordStep step, ReplayedActivity activity) {
         new ActivityEndChecker(state, recordState, timers, assignments, instances(), findings).check(step, activity);
+        completedUserTask = activity.node.is(Kind.USER) && !activity.multiInstanceBody;
         state.end(activity);
         activity.scope.process().completed.add(activity.node.id());
         withdrawals.onCompleted(activity);

@@ -29,7 +29,7 @@ public final class KnownEventTypes {
             rows-restored changed party-joined invitation-replaced subject-erasure-requested subject-erasure-declined
             recused reopened applied-again document-delayed documents-ready
             subject-erasure-confirmed subject-erased application-withdrawn filed-on-behalf legal-hold-placed
-            legal-hold-released service-times-published""";
+            legal-hold-released service-times-published roster-changed""";
 
     /** Those of the core and of the modules that this witness has installed. */
     public static final Set<String> ALL = Stream.concat(

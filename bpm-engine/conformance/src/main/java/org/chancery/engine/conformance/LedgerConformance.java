@@ -3,12 +3,14 @@ package org.chancery.engine.conformance;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.chancery.engine.spi.conformance.ModuleChecker;
@@ -34,6 +36,9 @@ public final class LedgerConformance {
     /** Ended cases with new records since the last call to {@link #ended}. */
     private final Set<String> ended = new LinkedHashSet<>();
 
+    /** The steps of the last record that complete a user task. */
+    private final Set<Integer> completedUserTasks = new HashSet<>();
+
     private long next;
 
     /** Creates a checker that holds all cases in memory and trusts the log's timestamps. */
@@ -52,6 +57,16 @@ public final class LedgerConformance {
 
     /** @param limit the number of cases held in memory if there is a store for less recent ones */
     LedgerConformance(ModelFileSource modelSource, InstantSource clock, Optional<CheckerStateStore> store, int limit) {
+        this(modelSource, clock, store, limit, _ -> DisclosedValues.NONE);
+    }
+
+    /** @param earlierValues returns again the variables that were disclosed with a leaf, to replay a stored case */
+    LedgerConformance(
+            ModelFileSource modelSource,
+            InstantSource clock,
+            Optional<CheckerStateStore> store,
+            int limit,
+            LongFunction<DisclosedValues> earlierValues) {
         this.clock = clock;
         modules = new ModuleCheckerRunner(store);
         models = new VerifiedModelCache(store.<ModelFileSource>map(known -> new CachingModelSource(modelSource, known))
@@ -60,7 +75,8 @@ public final class LedgerConformance {
                 name -> new CaseReplayTracker(
                         name, new CaseReplayer(name, models, deployments), deployments, times, modules),
                 store,
-                limit);
+                limit,
+                earlierValues);
     }
 
     /** Returns the pseudonyms of the cases in a record, as far as it can be parsed. */
@@ -114,7 +130,8 @@ public final class LedgerConformance {
             fields.clear();
             fields.putAll(disclosed.fields().getOrDefault(name, Map.of()));
         });
-        entry.steps().forEach(step -> step.facts().putAll(disclosed.variables().getOrDefault(step.number(), Map.of())));
+        entry.disclose(disclosed);
+        completedUserTasks.clear();
         entry.steps().stream()
                 .filter(step -> disclosed.falseCommitments().containsKey(step.number())
                         && affected.containsKey(step.caseName()))
@@ -166,6 +183,9 @@ public final class LedgerConformance {
                 deployments.recordMigrationApproval(step);
             } else if (ParsedEntry.isCaseStep(step)) {
                 affected.get(step.caseName()).apply(step);
+                if (affected.get(step.caseName()).replay().hasCompletedUserTask()) {
+                    completedUserTasks.add(step.number());
+                }
             } else if (!KnownEventTypes.ALL.contains(step.type())) {
                 reportUnknown(step).ifPresent(found::add);
             }
@@ -241,6 +261,15 @@ public final class LedgerConformance {
                 names.stream().flatMap(name -> result(name).stream()).toList();
         names.forEach(ended::remove);
         return results;
+    }
+
+    /** For a reader that never calls {@link #pollEnded}. */
+    void forgetEnded() {
+        ended.clear();
+    }
+
+    Set<Integer> completedUserTasks() {
+        return Set.copyOf(completedUserTasks);
     }
 
     /** Returns the findings for uncheckable records and unknown events that belong to no single case. */

@@ -3,6 +3,7 @@ package org.chancery.engine.conformance;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,6 +35,12 @@ record ParsedEntry(
         } catch (CheckedRecord.UnreadableException e) {
             return new ParsedEntry(leaf, Optional.of("unreadable"), e.cases(), List.of(), Optional.empty());
         }
+    }
+
+    /** Adds withheld variables to their steps' facts. */
+    ParsedEntry disclose(DisclosedValues values) {
+        steps.forEach(step -> step.facts().putAll(values.variables().getOrDefault(step.number(), Map.of())));
+        return this;
     }
 
     static boolean isDeployment(RecordStep step) {

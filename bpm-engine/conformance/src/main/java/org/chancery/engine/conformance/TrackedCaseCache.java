@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.chancery.ledger.LedgerException;
@@ -35,6 +36,7 @@ final class TrackedCaseCache {
 
     private final Optional<CheckerStateStore> store;
     private final int capacity;
+    private final LongFunction<DisclosedValues> earlierValues;
 
     /** A case in memory. */
     private static final class Entry {
@@ -52,9 +54,14 @@ final class TrackedCaseCache {
     /**
      * @param trackerFactory creates the tracker for a case
      * @param capacity the number of cases held in memory if there is a store
+     * @param earlierValues returns again what was disclosed with a leaf
      */
     TrackedCaseCache(
-            Function<String, CaseReplayTracker> trackerFactory, Optional<CheckerStateStore> store, int capacity) {
+            Function<String, CaseReplayTracker> trackerFactory,
+            Optional<CheckerStateStore> store,
+            int capacity,
+            LongFunction<DisclosedValues> earlierValues) {
+        this.earlierValues = earlierValues;
         this.trackerFactory = trackerFactory;
         this.store = store;
         this.capacity = capacity;
@@ -86,7 +93,7 @@ final class TrackedCaseCache {
         for (long leaf : summary.leaves()) {
             byte[] entry = store.orElseThrow().entry(leaf);
             replayed.digest = chain(replayed.digest, leaf, entry);
-            replayed.tracker.applyEntry(ParsedEntry.parse(leaf, entry));
+            replayed.tracker.applyEntry(ParsedEntry.parse(leaf, entry).disclose(earlierValues.apply(leaf)));
         }
         if (!replayed.tracker.toSummary(replayed.digest).matches(summary)) {
             throw new CheckerStateStore.StateMismatchException("replayed from entry " + summary.leaves()[0] + " to "

@@ -26,6 +26,7 @@ import org.chancery.engine.deployment.ReleaseScheduler;
 import org.chancery.engine.persistence.CaseNumberGenerator;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.FormSubmission;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.SubmittedPersonalData;
 import org.chancery.engine.shard.ShardContext;
@@ -116,14 +117,8 @@ public final class CaseStarter {
         ProcessDefinition definition = models.requireLatestActive(service);
         ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
         FormSchema form = startForm(definition);
-        models.files().process(definition.getId()).applicants().check(applicant);
         Actor acting = applicant.agent().isPresent() ? applicant : actor;
-        Map<String, Object> values = input.validateWithoutDocuments(form, entered);
-        AssuranceRequirement requirement =
-                models.files().process(definition.getId()).assurance();
-        assurance.requireIdentity(requirement, applicant, form.fields(), values);
-        assurance.requirePresence(requirement, acting, applicant.personId());
-        assurance.requireOwnConsent(acting, applicant.personId(), form.fields(), values);
+        Map<String, Object> values = validate(acting, applicant, definition, entered);
         filings.acquire(actor.personId(), 1);
         try {
             return ActorContext.runAs(acting, () -> submit(actor, applicant, definition, form, values, requestKey));
@@ -135,6 +130,49 @@ public final class CaseStarter {
             }
             return findConcurrentDuplicate(requestKey, entered).orElseThrow(() -> e);
         }
+    }
+
+    /** Checks that the applicant may apply with this input, and returns the form's values. */
+    private Map<String, Object> validate(
+            Actor acting, Actor applicant, ProcessDefinition definition, Map<String, Object> entered) {
+        FormSchema form = startForm(definition);
+        models.files().process(definition.getId()).applicants().check(applicant);
+        Map<String, Object> values = input.validateWithoutDocuments(form, entered);
+        AssuranceRequirement requirement =
+                models.files().process(definition.getId()).assurance();
+        assurance.requireIdentity(requirement, applicant, form.fields(), values);
+        assurance.requirePresence(requirement, acting, applicant.personId());
+        assurance.requireOwnConsent(acting, applicant.personId(), form.fields(), values);
+        return values;
+    }
+
+    /** Checks an application and returns what it would store, without changing anything. Also works on a standby. */
+    public FormSubmission preview(
+            Actor actor, Actor applicant, String service, Map<String, Object> entered, String idempotencyKey) {
+        ProcessDefinition definition = models.requireLatestActive(service);
+        FormSchema form = startForm(definition);
+        Map<String, Object> values =
+                validate(applicant.agent().isPresent() ? applicant : actor, applicant, definition, entered);
+        IdempotencyKey requestKey = IdempotencyKey.of(actor, applicant, service, entered, idempotencyKey);
+        return new FormSubmission(
+                variablesOf(applicant, form, values),
+                Set.of("caseNumber"),
+                SubmittedPersonalData.ofStartForm(form, values, subjectsOf(applicant, definition, requestKey)));
+    }
+
+    private CaseSubjectIds subjectsOf(Actor applicant, ProcessDefinition definition, IdempotencyKey requestKey) {
+        return CaseSubjectIds.of(newEntity(applicant, definition, "", "", requestKey.hash(), ""));
+    }
+
+    private static Map<String, Object> variablesOf(Actor applicant, FormSchema form, Map<String, Object> values) {
+        Map<String, Object> variables = new HashMap<>();
+        variables.put("applicant", applicant.personId());
+        variables.put("organisation", applicant.organisation());
+        form.fields().stream()
+                .filter(field -> !field.personal())
+                // set absent fields to null so that FEEL and JUEL can resolve them
+                .forEach(field -> variables.put(field.key(), values.getOrDefault(field.key(), field.emptyValue())));
+        return variables;
     }
 
     void validate(String service, Map<String, Object> entered) {
@@ -239,7 +277,7 @@ public final class CaseStarter {
             IdempotencyKey requestKey,
             BiConsumer<Connection, String> beforeStart) {
         caseKeys.requireNotErased(actor.personId());
-        CaseSubjectIds persons = CaseSubjectIds.of(newEntity(actor, definition, "", "", requestKey.hash(), ""));
+        CaseSubjectIds persons = subjectsOf(actor, definition, requestKey);
         SubmittedPersonalData personal = SubmittedPersonalData.ofStartForm(form, values, persons);
         Set<String> subjects = personal.personsIncluding(forms(definition));
         models.files()
@@ -264,14 +302,8 @@ public final class CaseStarter {
                     requestKey.contentHash(usedKeys)));
             cases.updateJurisdiction(number, jurisdiction);
             beforeStart.accept(connection, number);
-            Map<String, Object> variables = new HashMap<>();
-            variables.put("applicant", actor.personId());
+            Map<String, Object> variables = variablesOf(actor, form, values);
             variables.put("caseNumber", number);
-            variables.put("organisation", actor.organisation());
-            form.fields().stream()
-                    .filter(field -> !field.personal())
-                    // set absent fields to null so that FEEL and JUEL can resolve them
-                    .forEach(field -> variables.put(field.key(), values.getOrDefault(field.key(), field.emptyValue())));
             Map<String, String> commitments =
                     personal.store(new PersonalFieldRepository(connection, keys), number, subjectKeys);
             String root = runtime.startProcessInstanceById(definition.getId(), number, variables)

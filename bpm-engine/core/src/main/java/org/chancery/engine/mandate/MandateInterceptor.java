@@ -41,7 +41,8 @@ public record MandateInterceptor(
         return next.invoke(new ServiceCall(call.service(), call.method(), arguments));
     }
 
-    private static Optional<CaseEntity> findCase(Connection connection, ServiceCall call) {
+    /** Returns the case of a call whose second argument is a case number, or the id of an open task. */
+    public static Optional<CaseEntity> findCase(Connection connection, ServiceCall call) {
         CaseRepository cases = new CaseRepository(connection);
         String id = (String) call.arguments().get(1);
         if (!call.method().getParameters()[1].isAnnotationPresent(RouteById.class)) {

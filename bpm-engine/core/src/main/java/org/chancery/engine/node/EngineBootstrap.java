@@ -61,6 +61,7 @@ import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cases.ServiceTaskDelegate;
 import org.chancery.engine.cases.SuspendedStartFilter;
 import org.chancery.engine.cases.TotalsPublisher;
+import org.chancery.engine.cluster.CommandSigner;
 import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.command.AuthorizationInterceptor;
 import org.chancery.engine.command.ServiceInvoker;
@@ -119,6 +120,7 @@ import org.chancery.engine.scripting.RestrictedVariableSerializer;
 import org.chancery.engine.shard.DefaultShardCoordinator;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardCoordinator;
+import org.chancery.engine.signing.CommandRecordMatcher;
 import org.chancery.engine.sla.AwaitedStepListener;
 import org.chancery.engine.sla.CalendarRecorder;
 import org.chancery.engine.sla.DefaultSlaService;
@@ -140,8 +142,10 @@ import org.chancery.engine.task.UnclaimableTaskMonitor;
 import org.chancery.engine.template.TaskTemplates;
 import org.chancery.engine.waiting.WaitingStepBehavior;
 import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.Consortium;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
@@ -179,7 +183,8 @@ public final class EngineBootstrap {
             List<Runnable> stopActions,
             Runnable deployServices,
             DefaultModelService models,
-            TotalsPublisher totals) {
+            TotalsPublisher totals,
+            CommandSigner.RecordMatcher recordMatcher) {
 
         /** Returns the services without forwarding to a leader. */
         public EngineServices services() {
@@ -444,7 +449,8 @@ public final class EngineBootstrap {
                 // new models may call handlers that nodes on the previous release do not have
                 () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models,
-                totals);
+                totals,
+                new CommandRecordMatcher(transactions, starter, tasks, new MandatePolicy(shard), keys, config));
     }
 
     /** The background tasks of a feature start once it is enabled. */
@@ -528,7 +534,13 @@ public final class EngineBootstrap {
 
     /** Deploys the bundled services on the main shard. Other shards adopt them and use the same calendars. */
     private void deployServices(EngineComponents c) {
-        if (shard.isMain()) {
+        // No organisation changes the models or data of a shared ledger alone.
+        boolean shared = c.ledger()
+                .consortium()
+                .flatMap(Consortium::roster)
+                .filter(MemberRoster::isShared)
+                .isPresent();
+        if (shard.isMain() && !shared) {
             c.releases().deployBundled();
             config.businessCalendar().ifPresent(new CalendarRecorder(c.transactions(), config.clock())::recordAll);
             for (DeploymentExtension module : EngineModules.implementing(DeploymentExtension.class)) {

@@ -32,10 +32,12 @@ import org.chancery.engine.api.node.EngineServices;
 import org.chancery.engine.api.node.NodeWorkload;
 import org.chancery.engine.archive.ArchiveScheduler;
 import org.chancery.engine.archive.HistoryQueryExecutor;
+import org.chancery.engine.cluster.CommandSigner;
 import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.engine.cluster.PeerModelSource;
 import org.chancery.engine.cluster.ReadBarrier;
 import org.chancery.engine.cluster.RestorationService;
+import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LocalCheckerRegistry;
@@ -46,6 +48,7 @@ import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.gate.LedgerRecordFactory;
+import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.gate.StartupRetry;
 import org.chancery.engine.membership.DefaultClusterNodeService;
 import org.chancery.engine.membership.MembershipApprovalService;
@@ -84,9 +87,11 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 public final class EngineNode implements Engine {
 
     private static final long TIMEOUT_MILLIS = 30_000;
+    private static final Duration SIGNING_CATCH_UP = Duration.ofSeconds(5);
 
     private final HikariDataSource database;
     private final CommitGate gate;
+    private final CommandSigner signer;
     private final RecoveryCoordinator recovery;
     private final Ledger ledger;
     private final MonitoredJobExecutor jobs = new MonitoredJobExecutor();
@@ -116,6 +121,8 @@ public final class EngineNode implements Engine {
                         .prepare(config.nodeId(), opened, ledger, config.clock(), failpoints, TIMEOUT_MILLIS));
         database = ready.database();
         gate = ready.gate();
+        signer = new CommandSigner(ledger);
+        gate.records().setSigner(signer);
         recovery = new RecoveryCoordinator(gate, ledger, database);
         Runnable cleanup = () -> {};
         try {
@@ -289,11 +296,21 @@ public final class EngineNode implements Engine {
     private EngineServices joinCluster(ClusterMessaging members) {
         ServiceRegistry registry = components.registry();
         EngineServices forwarding = registry.proxies(new LeaderForwarder(
-                registry, components.local(), ledger, members, gate::isOpen, new ReplayProgress(recovery)));
+                registry, components.local(), ledger, members, gate::isOpen, new ReplayProgress(recovery), signer));
+        signer.serve(members, gate.schema(), this::findMismatch);
         registry.register(
                 ClusterNodeService.class,
                 new DefaultClusterNodeService(forwarding.service(MembershipApprovalService.class), members));
         return forwarding;
+    }
+
+    /** Looks again after catching up, because the leader may have used what this node has not applied yet. */
+    private Optional<String> findMismatch(UUID commandId, ServiceCall command, OpenedRecord record) {
+        CommandSigner.RecordMatcher matcher = components.recordMatcher();
+        return matcher.findMismatch(commandId, command, record)
+                .flatMap(mismatch -> catchUp(SIGNING_CATCH_UP)
+                        ? matcher.findMismatch(commandId, command, record)
+                        : Optional.of(mismatch));
     }
 
     private ShardReplica createReplica(TransactionRunner transactions) {

@@ -17,6 +17,8 @@ import org.chancery.engine.spi.cases.CaseSubjectIds;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.privacy.PersonalFieldCipher;
+import org.chancery.ledger.SubjectKeyStore;
 import tools.jackson.databind.JsonNode;
 
 /** The personal values in a submitted form, each with the subject whose key encrypts it. */
@@ -105,6 +107,27 @@ public final class SubmittedPersonalData {
                 .map(persons::of)
                 .forEach(all::add);
         return all;
+    }
+
+    /** Returns the names under which {@link #store} saves values. */
+    public Set<String> names() {
+        return entries.stream().map(Entry::name).collect(Collectors.toSet());
+    }
+
+    /** Returns whether a row of {@code CH_FIELD} holds the submitted value of this name, under its subject's key. */
+    public boolean isStoredIn(
+            String caseNumber, PersonalFieldRepository.EncryptedRow row, String commitment, SubjectKeyStore keys) {
+        return entries.stream()
+                .filter(entry ->
+                        entry.name().equals(row.field()) && entry.person().equals(row.personId()))
+                .anyMatch(entry -> keys.find(entry.person())
+                        .filter(key -> PersonalFieldCipher.holds(
+                                key,
+                                caseNumber,
+                                entry.name(),
+                                new PersonalFieldCipher.Encrypted(row.ciphertext(), commitment),
+                                entry.text()))
+                        .isPresent());
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.account.AssurancePolicy;
 import org.chancery.engine.api.Actor;
@@ -28,6 +29,7 @@ import org.chancery.engine.organisation.TaskAssignment;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseHistoryService.EndedTask;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.FormSubmission;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.SubmittedPersonalData;
 import org.chancery.engine.scripting.ExpressionScope;
@@ -257,32 +259,15 @@ public final class DefaultUserTaskService implements UserTaskService {
             Connection connection, Actor actor, String taskId, Map<String, Object> entered, Set<String> persons) {
         TaskEntity task = requireOpenTask(connection, taskId, actor);
         UserTaskPermissions permissions = UserTaskPermissions.of(task, actor);
-        permissions.requireNotExcluded(permissions.requireWorkScope());
         FormSchema form = form(task);
-        Map<String, Object> shown = form.fields().stream().noneMatch(FormField::hasConditionalInput)
-                ? Map.of()
-                : caseOf(connection, task)
-                        .map(file -> formValues(connection, task, form, file, fields -> Set.of()))
-                        .orElse(Map.of());
-        Map<String, Object> values = input.validate(form, entered, shown);
-        if (permissions.assignment().groups().isEmpty()) {
-            for (AssuranceRequirement requirement : requirementsOf(connection, task)) {
-                assurance.requireIdentity(requirement, actor, form.fields(), values);
-                assurance.requirePresence(requirement, actor, actor.personId());
-            }
-        }
-        String consenter = permissions.assignment().groups().isEmpty() ? actor.personId() : Actor.NO_APPLICANT;
-        assurance.requireOwnConsent(actor, consenter, form.fields(), values);
+        Map<String, Object> values = validate(connection, actor, task, entered);
         if (task.getAssignee() == null) {
             engine.getTaskService().claim(taskId, actor.personId());
         } else if (permissions.isAssignee() && !permissions.assignment().isAssignedTo(actor)) {
             engine.getTaskService()
                     .setAssignee(taskId, actor.personId()); // a substitute completes under their own name
         }
-        Map<String, Object> variables = new HashMap<>();
-        form.fields().stream()
-                .filter(field -> !field.personal() && !field.readOnly())
-                .forEach(field -> variables.put(field.key(), values.getOrDefault(field.key(), field.emptyValue())));
+        Map<String, Object> variables = variablesOf(form, values);
         caseOf(connection, task).ifPresent(file -> {
             SubmittedPersonalData personal = personalEntries(connection, file, form, values);
             rejectErasedSubjects(personal);
@@ -302,6 +287,68 @@ public final class DefaultUserTaskService implements UserTaskService {
             form.title(values).ifPresent(title -> new CaseRepository(connection).updateTitle(file.number(), title));
         });
         engine.getTaskService().complete(taskId, variables);
+    }
+
+    /** Checks that the user may complete the task with this input, and returns the form's values. */
+    private Map<String, Object> validate(
+            Connection connection, Actor actor, TaskEntity task, Map<String, Object> entered) {
+        UserTaskPermissions permissions = UserTaskPermissions.of(task, actor);
+        permissions.requireNotExcluded(permissions.requireWorkScope());
+        FormSchema form = form(task);
+        Map<String, Object> shown = form.fields().stream().noneMatch(FormField::hasConditionalInput)
+                ? Map.of()
+                : caseOf(connection, task)
+                        .map(file -> formValues(connection, task, form, file, fields -> Set.of()))
+                        .orElse(Map.of());
+        Map<String, Object> values = input.validate(form, entered, shown);
+        if (permissions.assignment().groups().isEmpty()) {
+            for (AssuranceRequirement requirement : requirementsOf(connection, task)) {
+                assurance.requireIdentity(requirement, actor, form.fields(), values);
+                assurance.requirePresence(requirement, actor, actor.personId());
+            }
+        }
+        String consenter = permissions.assignment().groups().isEmpty() ? actor.personId() : Actor.NO_APPLICANT;
+        assurance.requireOwnConsent(actor, consenter, form.fields(), values);
+        return values;
+    }
+
+    private static Map<String, Object> variablesOf(FormSchema form, Map<String, Object> values) {
+        Map<String, Object> variables = new HashMap<>();
+        form.fields().stream()
+                .filter(field -> !field.personal() && !field.readOnly())
+                .forEach(field -> variables.put(field.key(), values.getOrDefault(field.key(), field.emptyValue())));
+        return variables;
+    }
+
+    /**
+     * What completing a task would record.
+     *
+     * @param activityInstance the engine's id
+     * @param form the text of the task's form
+     */
+    public record Completion(String activityInstance, String form, FormSubmission submission) {}
+
+    /** Runs the checks of {@link #complete} without changing anything, also on a standby. */
+    public Completion previewCompletion(Actor actor, String taskId, Map<String, Object> entered) {
+        return transactions.run(connection -> {
+            TaskEntity task = requireOpenTask(connection, taskId, actor);
+            FormSchema form = form(task);
+            Map<String, Object> values = validate(connection, actor, task, entered);
+            String key = models.files()
+                    .process(task.getProcessDefinitionId())
+                    .taskForms()
+                    .get(task.getTaskDefinitionKey());
+            return new Completion(
+                    task.getExecution().getActivityInstanceId(),
+                    models.form(task.getProcessDefinitionId(), key),
+                    new FormSubmission(
+                            variablesOf(form, values),
+                            form.fields().stream()
+                                    .filter(FormField::takesPersonal)
+                                    .map(FormField::key)
+                                    .collect(Collectors.toSet()),
+                            personalEntries(connection, caseOf(connection, task).orElseThrow(), form, values)));
+        });
     }
 
     /** Returns the requirements of the task's process and of the case's, which may have called it. */

@@ -49,6 +49,10 @@ final class IdempotentCommandExecutor {
      * @throws EngineException.NotCurrent if this node is not yet or no longer the leader; this call changed nothing
      */
     Object execute(UUID id, Supplier<ServiceCall> command, boolean firstAttempt) {
+        return execute(id, command, firstAttempt, next);
+    }
+
+    private Object execute(UUID id, Supplier<ServiceCall> command, boolean firstAttempt, ServiceInvoker next) {
         CompletableFuture<Object> attempt = new CompletableFuture<>();
         CompletableFuture<Object> existing = inFlight.putIfAbsent(id, attempt);
         if (existing != null) {
@@ -59,7 +63,7 @@ final class IdempotentCommandExecutor {
                 throw notWritable();
             }
             Object outcome = !firstAttempt && isRecorded(id)
-                    ? previousResult(id, command)
+                    ? previousResult(id, command, next)
                     : CommandIdContext.runWith(id, () -> next.invoke(command.get()));
             if (!sawCurrentState(id)) {
                 throw new EngineException.NotCurrent(null);
@@ -79,7 +83,7 @@ final class IdempotentCommandExecutor {
     }
 
     /** Returns the result of a committed command. Never rejects it, because a rejection means that nothing changed. */
-    private Object previousResult(UUID id, Supplier<ServiceCall> command) {
+    private static Object previousResult(UUID id, Supplier<ServiceCall> command, ServiceInvoker next) {
         try {
             Optional<ServiceCall> retry = command.get().retryCall();
             return retry.isPresent() ? next.invoke(retry.get()) : RecordId.format(id);
@@ -166,6 +170,11 @@ final class IdempotentCommandExecutor {
         }
     }
 
+    /** Executes a call that another node has sent. */
+    Object invokeForwarded(ServiceCall call) {
+        return CommandSigner.executeForwarded(ledger, call, next);
+    }
+
     /** Returns the term of this node's latest record. A leader starts each term with a record. */
     long latestTerm() {
         long size = ledger.head().size();
@@ -183,7 +192,8 @@ final class IdempotentCommandExecutor {
                 throw notWritable();
             }
             Supplier<ServiceCall> command = () -> CommandCodec.decodeCall(request, registry);
-            Object outcome = RequestTraceContext.runWith(request.trace(), () -> execute(request.id(), command, false));
+            Object outcome = RequestTraceContext.runWith(
+                    request.trace(), () -> execute(request.id(), command, false, this::invokeForwarded));
             return encodeResult(request.id(), outcome);
         } catch (EngineException rejection) {
             if (rejection instanceof EngineException.Failed) {

@@ -65,6 +65,7 @@ public final class LeaderForwarder implements ServiceInvoker {
     private final IdempotentCommandExecutor executor;
     private final ServiceInvoker next;
     private final Replay replay;
+    private final CommandSigner signer;
 
     /** The progress of applying the ledger to this node's state. */
     public interface Replay {
@@ -88,7 +89,9 @@ public final class LeaderForwarder implements ServiceInvoker {
             Ledger ledger,
             ClusterMessaging members,
             BooleanSupplier open,
-            Replay replay) {
+            Replay replay,
+            CommandSigner signer) {
+        this.signer = signer;
         this.registry = registry;
         this.members = members;
         this.executor = new IdempotentCommandExecutor(registry, next, ledger, open);
@@ -107,7 +110,8 @@ public final class LeaderForwarder implements ServiceInvoker {
         }
         Optional<AtMostOnceService> service = command.map(Command::value).flatMap(registry::findAtMostOnceService);
         return service.isPresent()
-                ? executeAtMostOnce(call, command.get(), service.get())
+                ? signer.whilePending(
+                        UUID.randomUUID(), call, () -> executeAtMostOnce(call, command.get(), service.get()))
                 : execute(call, command.get());
     }
 
@@ -124,7 +128,7 @@ public final class LeaderForwarder implements ServiceInvoker {
             throw new EngineException.Diverged(null);
         }
         UUID id = UUID.randomUUID();
-        CommandCodec.Response response = sendWithRetry(id, call);
+        CommandCodec.Response response = signer.whilePending(id, call, () -> sendWithRetry(id, call));
         if (command.readYourWrites() && !replay.await(response.size())) {
             throw new EngineException.UnknownOutcome(id, null);
         }
@@ -272,7 +276,7 @@ public final class LeaderForwarder implements ServiceInvoker {
     private byte[] handleAtMostOnce(byte[] payload) {
         CommandCodec.Request request = CommandCodec.decodeRequest(payload);
         Optional<?> result = registry.findAtMostOnceService(request.command())
-                .flatMap(service -> (Optional<?>) next.invoke(CommandCodec.decodeCall(request, registry)));
+                .flatMap(service -> (Optional<?>) executor.invokeForwarded(CommandCodec.decodeCall(request, registry)));
         return CommandCodec.encode(new CommandCodec.Response(result, 0));
     }
 

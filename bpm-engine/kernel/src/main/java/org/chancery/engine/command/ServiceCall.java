@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Command;
 
 /**
@@ -16,6 +17,14 @@ public record ServiceCall(Class<?> service, Method method, List<Object> argument
     /** Returns the command's declaration; empty for a query. */
     public Optional<Command> command() {
         return Optional.ofNullable(method.getAnnotation(Command.class));
+    }
+
+    /** Returns the user who makes the call, which is its first {@link Actor} argument. */
+    public Optional<Actor> actor() {
+        return arguments.stream()
+                .filter(Actor.class::isInstance)
+                .map(Actor.class::cast)
+                .findFirst();
     }
 
     /** Returns the call that supplies a committed command's result; see {@link Command#onRetry}. */

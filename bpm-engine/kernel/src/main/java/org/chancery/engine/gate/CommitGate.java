@@ -341,6 +341,8 @@ public final class CommitGate {
             return prepared;
         } catch (LedgerException e) {
             throw new CommitRejectedException(handleLedgerError(e));
+        } catch (EngineException.NotPermitted unsigned) {
+            throw new CommitRejectedException(unsigned);
         }
     }
 
@@ -396,7 +398,7 @@ public final class CommitGate {
     }
 
     /**
-     * Translates a ledger error. All but an oversized record may mean lost leadership or quorum, and close the gate.
+     * Translates a ledger error. All but an oversized or invalid record may mean lost leadership or quorum, and close the gate.
      */
     private EngineException handleLedgerError(LedgerException rejection) {
         return switch (rejection) {
@@ -413,6 +415,16 @@ public final class CommitGate {
                 yield new EngineException.UnknownOutcome(e.recordId(), e);
             }
             case LedgerException.TooLarge e -> new EngineException.NotPermitted("record-too-large", Map.of());
+            case LedgerException.Invalid e -> {
+                LOG.warn("A record was not committed. {}", e.violation());
+                yield new EngineException.NotPermitted(
+                        switch (e.violation().rule()) {
+                            case AUTHORITY -> "consortium.other-member";
+                            case SHARED_CHANGE -> "consortium.shared-change";
+                            default -> "consortium.invalid";
+                        },
+                        Map.of());
+            }
             default -> {
                 close();
                 yield closedReason(rejection);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.chancery.engine.api.value.CanonicalJson;
@@ -62,9 +63,16 @@ public final class CommittedValueResolver {
             byte[] caseSalt,
             Function<ParsedRecord, List<ParsedTransition>> selector) {
         ParsedRecord record = new DecryptedRecord(ledger, leaf, same -> Optional.of(part));
-        byte[] seed = part.seed().length > 0 ? part.seed() : ValueCommitments.seed(caseSalt, leaf.id());
+        return resolve(record, selector.apply(record), part, seed(leaf.id(), part, caseSalt));
+    }
+
+    static byte[] seed(UUID record, PrivatePart part, byte[] caseSalt) {
+        return part.seed().length > 0 ? part.seed() : ValueCommitments.seed(caseSalt, record);
+    }
+
+    static List<CommittedValue> resolve(
+            ParsedRecord record, List<ParsedTransition> transitions, PrivatePart part, byte[] seed) {
         CommittedValueResolver values = new CommittedValueResolver(part, record.withheld(), seed);
-        List<ParsedTransition> transitions = selector.apply(record);
         List<CommittedValue> all = new ArrayList<>();
         for (int number = 0; number < transitions.size(); number++) {
             JsonNode set = transitions.get(number).members().path("set");

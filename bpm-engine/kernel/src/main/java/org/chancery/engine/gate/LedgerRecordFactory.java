@@ -34,6 +34,7 @@ import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.RecordOpening;
 import org.chancery.ledger.proof.NodeSigningKey;
 
@@ -49,6 +50,9 @@ public final class LedgerRecordFactory {
 
     /** The oldest version that a node can apply, which release 1.0.0 wrote. */
     public static final int OLDEST_VERSION = 3;
+
+    /** The bytes that a public record keeps free for the signatures of a member and a node. */
+    private static final int SIGNATURE_ROOM = 1_500;
 
     private static final Duration LONGEST_TRANSACTION = Duration.ofMinutes(1);
 
@@ -69,6 +73,7 @@ public final class LedgerRecordFactory {
     private final Optional<NodeSigningKey> key;
     private final CasePseudonymRegistry names;
     private final SecureRandom random = new SecureRandom();
+    private volatile RecordSigner signer = RecordSigner.NONE;
 
     /** @param key the key that signs this node's records; empty if they are unsigned */
     LedgerRecordFactory(
@@ -79,6 +84,11 @@ public final class LedgerRecordFactory {
         this.cipher = cipher;
         this.key = key;
         this.names = new CasePseudonymRegistry(schema);
+    }
+
+    /** Sets the source of the organisations' signatures. */
+    public void setSigner(RecordSigner organisations) {
+        signer = organisations;
     }
 
     CasePseudonymRegistry names() {
@@ -216,18 +226,22 @@ public final class LedgerRecordFactory {
         RecordOpening opening = RecordOpening.create(Stream.concat(Stream.of(common), transitions.stream())
                 .map(object -> new String(CanonicalJson.write(object), StandardCharsets.UTF_8))
                 .toList());
-        members.put("commitment", opening.commitment());
         members.put("published", TransitionEncoder.published(transitions));
-        byte[] encrypted = encrypt(id, opening.prependTo(encode(part, members)), members);
+        byte[] rows = encode(part, members);
+        RecordOpening signed = sign(id, members, opening, rows)
+                .map(signature -> signature.addTo(opening))
+                .orElse(opening);
+        members.put("commitment", signed.commitment());
+        byte[] encrypted = encrypt(id, signed.prependTo(rows), members);
         return new LedgerEntry(id, serialize(members), encrypted);
     }
 
     private LedgerEntry toEntry(
             UUID id, Map<String, Object> members, List<Map<String, Object>> transitions, PrivatePart part) {
         members.put("transitions", transitions);
-        byte[] encrypted = encrypt(id, encode(part, members), members);
-        byte[] bytes = serialize(members);
-        if (bytes.length > Ledger.MAX_PUBLIC_BYTES) {
+        byte[] rows = encode(part, members);
+        byte[] encrypted = encrypt(id, rows, members);
+        if (CanonicalJson.write(members).length > Ledger.MAX_PUBLIC_BYTES - SIGNATURE_ROOM) {
             // statuses stay readable for offline verifiers, because they revoke earlier receipts
             members.put(
                     "transitions",
@@ -235,9 +249,30 @@ public final class LedgerRecordFactory {
                             .filter(transition -> "status".equals(transition.get("type")))
                             .toList());
             members.put(ParsedRecord.DEFLATED, deflate(CanonicalJson.write(transitions)));
-            bytes = serialize(members);
         }
-        return new LedgerEntry(id, bytes, encrypted);
+        if (members.get("actor") instanceof Map<?, ?> actor) {
+            Map<Object, Object> signed = new TreeMap<>(actor);
+            sign(id, members, RecordOpening.NONE, rows).ifPresent(signature -> signed.put("jws", signature.jws()));
+            members.put("actor", signed);
+        }
+        return new LedgerEntry(id, serialize(members), encrypted);
+    }
+
+    /** Returns the signature of the actor's organisation; empty if the engine acts, or the ledger has no roster. */
+    private Optional<MemberSignature> sign(UUID id, Map<String, Object> members, RecordOpening opening, byte[] rows) {
+        return ActorContext.current()
+                .flatMap(actor -> signer.sign(actor, () -> {
+                    Map<String, Object> leaf = new TreeMap<>(members);
+                    if (!opening.lines().isEmpty()) {
+                        leaf.put("commitment", opening.commitment());
+                    }
+                    return new UnsignedRecord(
+                            id,
+                            (String) members.get("time"),
+                            new String(CanonicalJson.write(leaf), StandardCharsets.UTF_8),
+                            opening,
+                            rows);
+                }));
     }
 
     /** @throws LedgerException.TooLarge if witnesses would refuse to inflate the result */

@@ -127,6 +127,17 @@ public final class SchemaInstaller {
                 .clone();
     }
 
+    /** Returns the tables of all installed modules. It creates them in memory, which is slow. */
+    public GatedSchema loadInstalledSchema() {
+        try (HikariDataSource scratch = H2ConnectionPool.inMemory();
+                Connection fresh = scratch.getConnection()) {
+            create(fresh, SchemaModules.installedVersions());
+            return GatedSchema.load(fresh);
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot create the schema in memory", e);
+        }
+    }
+
     /** Returns every row as an insert image. */
     static List<RowImage> readAllRows(Connection connection, GatedSchema schema) throws SQLException {
         List<RowImage> images = new ArrayList<>();

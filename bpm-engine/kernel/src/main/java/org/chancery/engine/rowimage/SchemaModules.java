@@ -53,6 +53,13 @@ public final class SchemaModules {
         return latest;
     }
 
+    /** Like {@link #latestVersions}, for all installed modules, so that it does not depend on the node's settings. */
+    public static Map<String, Integer> installedVersions() {
+        Map<String, Integer> latest = new LinkedHashMap<>();
+        INSTALLED.forEach(module -> latest.put(module, SchemaVersions.of(module).latest()));
+        return latest;
+    }
+
     /** Returns the statements of a module's version; empty if it has no such script. */
     public static Optional<List<String>> statements(String module, int version) {
         return SqlScript.read(DIRECTORY + module + "/version-" + version + ".sql");

@@ -12,12 +12,20 @@ public final class LicenceBundles {
 
     private static final ServiceBundle PLAIN = bundle(LicenceModels.BPMN);
     private static final ServiceBundle WITH_PERSONS = withPersons(LicenceModels.BPMN);
+    private static final ServiceBundle WITHOUT_HANDLER = bundle(LicenceModels.BPMN.replace(
+            "<serviceTask id=\"promise\" name=\"Promise\" camunda:delegateExpression=\"${promise}\"/>",
+            "<intermediateThrowEvent id=\"promise\"/>"));
     private static final Map<String, FieldValidator> CHECKS = Map.of("citizen-id", value -> Optional.empty());
 
     private LicenceBundles() {}
 
     public static ServiceBundle bundle() {
         return PLAIN;
+    }
+
+    /** Returns a variant that calls no handler, so that its applications can be withdrawn. */
+    public static ServiceBundle withoutHandler() {
+        return WITHOUT_HANDLER;
     }
 
     /** Returns a variant whose model declares no public facts. */

@@ -122,7 +122,8 @@ class LeaderForwarderTest {
     }
 
     private LeaderForwarder forwarder(Standby members, Replay replay) {
-        return new LeaderForwarder(services(tasks), services(tasks), ledger, members, () -> open, replay);
+        return new LeaderForwarder(
+                services(tasks), services(tasks), ledger, members, () -> open, replay, new CommandSigner(ledger));
     }
 
     private static CommandCodec.Response decode(byte[] response) {

@@ -28,6 +28,7 @@ import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.task.StandardAction;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.SevenDayCalendar;
+import org.chancery.engine.fixtures.ValidatingMember;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.junit.jupiter.api.DynamicTest;
@@ -101,6 +102,7 @@ class RandomModelsTest {
                 }
             }
             oracle.assertSameHistory();
+            failures.addAll(ValidatingMember.findViolations(office.ledger, directory));
             assertThat(office.node.integrity().check(Duration.ofMinutes(5)).hasDifferences())
                     .as("integrity alarm")
                     .isFalse();

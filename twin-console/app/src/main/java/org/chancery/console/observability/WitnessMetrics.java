@@ -19,7 +19,7 @@ import org.chancery.ledger.WitnessStatus;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Metrics on each witness's findings and on its cosigning and conformance lag, in entries and in seconds. As in the
+ * Metrics on rejected records, on each witness's findings and on its cosigning and conformance lag, in entries and in seconds. As in the
  * node itself, the list of witnesses is read when the shard starts.
  */
 class WitnessMetrics implements MeterBinder {
@@ -38,6 +38,14 @@ class WitnessMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
+        ledger.consortium()
+                .ifPresent(consortium -> Gauge.builder(
+                                "chancery.rejected.records",
+                                consortium,
+                                own -> own.rejectedEntries().size())
+                        .description("Invalid records of which this node holds the evidence")
+                        .strongReference(true)
+                        .register(registry));
         for (WitnessStatus witness : ledger.witnesses().status()) {
             String name = witness.name();
             lagGauges("chancery.cosign.lag", "not yet cosigned by this witness", name, this::cosignedSize, registry);

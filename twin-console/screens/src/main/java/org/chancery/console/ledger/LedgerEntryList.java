@@ -92,7 +92,11 @@ class LedgerEntryList extends Div {
                 Widgets.span("entry-index", String.valueOf(entry.index())),
                 Widgets.span("entry-time", at),
                 Widgets.span("entry-kind", formatter.subject(entry)),
-                Widgets.span("entry-what", formatter.summary(entry)));
+                Widgets.span(
+                        "entry-what",
+                        entry.signer()
+                                .map(member -> getTranslation("ledger.signed", formatter.summary(entry), member))
+                                .orElseGet(() -> formatter.summary(entry))));
         String text = entry.json().isMissingNode() ? entry.text() : entry.json().toPrettyString();
         Pre pre = Widgets.styled(new Pre(text), "note");
         pre.getElement().setAttribute("tabindex", "0");

@@ -6,6 +6,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.ledger.MemberSignature;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,7 +20,16 @@ record LedgerEntrySummary(long index, String text, JsonNode json) {
 
     /** The kinds that users can filter by. */
     static final List<String> KINDS = List.of(
-            "confidential", "business", "office", "deployment", "technical", "barrier", "log-key", "schema", "genesis");
+            "confidential",
+            "business",
+            "office",
+            "deployment",
+            "technical",
+            "barrier",
+            "log-key",
+            "roster",
+            "schema",
+            "genesis");
 
     static LedgerEntrySummary of(long index, byte[] record) {
         String text = new String(record, StandardCharsets.UTF_8);
@@ -48,6 +58,12 @@ record LedgerEntrySummary(long index, String text, JsonNode json) {
         } catch (DateTimeParseException missing) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the organisation that has signed the record, which this node verified before it applied it. */
+    Optional<String> signer() {
+        return MemberSignature.parse(json.path("actor").path("jws").stringValue(""))
+                .map(signature -> signature.claims().member());
     }
 
     Stream<JsonNode> transitions() {

@@ -138,6 +138,11 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         if (ledgerStatus.singleMachine()) {
             status.add(Widgets.styled(new Paragraph(t("ledger.onemachine")), "inset"));
         }
+        boolean showsDetails = CurrentUser.actor().hasRole(Actor.Role.AUDITOR);
+        ledger.consortium()
+                .ifPresent(consortium -> consortium
+                        .roster()
+                        .ifPresent(roster -> status.add(new ConsortiumPanel(consortium, roster, time, showsDetails))));
         status.add(
                 new H2(t("ledger.voters")),
                 voterTable(ledgerStatus),

@@ -47,6 +47,15 @@ public final class PersonalFieldCipher {
         return decryptWithSalt(key, caseNumber, field, ciphertext).map(PersonalField::text);
     }
 
+    /** Returns whether both the ciphertext and the commitment are of this value. */
+    public static boolean holds(byte[] key, String caseNumber, String field, Encrypted stored, String value) {
+        return decryptWithSalt(key, caseNumber, field, stored.ciphertext())
+                .filter(found -> found.text().equals(value))
+                .filter(found -> commitment(found.salt().bytes(), caseNumber, field, value)
+                        .equals(stored.commitment()))
+                .isPresent();
+    }
+
     /** Decrypts the value together with its salt, so that a third party can verify the commitment. */
     public static Optional<PersonalField> decryptWithSalt(
             byte[] key, String caseNumber, String field, byte[] ciphertext) {

@@ -48,6 +48,11 @@ public class ParsedRecord {
         this.header = JsonCodec.parseRecord(index, record);
     }
 
+    /** Returns the whole record, for its top-level members. */
+    public JsonNode header() {
+        return header;
+    }
+
     /** Returns whether the transitions are compressed, so that {@link #uncompressedTransitions} has only the statuses. */
     public boolean isOversized() {
         return header.has(DEFLATED);

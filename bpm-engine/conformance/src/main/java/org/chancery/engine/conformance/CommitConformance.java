@@ -1,0 +1,80 @@
+package org.chancery.engine.conformance;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import org.chancery.audit.conformance.CheckerStateStore;
+import org.chancery.engine.spi.conformance.CheckerFinding;
+
+/**
+ * Runs the witnesses' checker for a member that validates records before it applies them. The member also knows the
+ * variables that a record withholds, except personal ones. There is no undo: after rejecting a record, restore the last
+ * snapshot in a new instance. Not thread-safe.
+ */
+public final class CommitConformance {
+
+    private static final int CASES_IN_MEMORY = 5_000;
+
+    /** After each of these, the rest of the case could not be checked. Other unchecked steps are accepted. */
+    private static final Set<String> ENDS_CHECKING = Set.of("unreadable", "model-missing", "judge-failed");
+
+    private final LedgerConformance conformance;
+    private final CheckerFindingFormatter formatter = new CheckerFindingFormatter(Locale.ENGLISH);
+
+    /**
+     * What a record has done.
+     *
+     * @param objection the first reason to reject it, in English; a declared move or migration is none
+     * @param completedUserTasks the numbers of the transitions that complete a user task
+     */
+    public record Result(Optional<String> objection, Set<Integer> completedUserTasks) {}
+
+    /** @param earlierValues returns again what was passed to {@link #read} for a leaf */
+    public CommitConformance(
+            ModelFileSource models,
+            CheckerStateStore store,
+            LongFunction<DisclosedValues> earlierValues,
+            Optional<byte[]> snapshot) {
+        conformance =
+                new LedgerConformance(models, () -> Instant.MAX, Optional.of(store), CASES_IN_MEMORY, earlierValues);
+        snapshot.ifPresent(conformance::restore);
+    }
+
+    /** Identifies the checker's code. Snapshots and stored state are valid only for the same. */
+    public static Optional<String> version() {
+        return CheckerRulesDigest.digest();
+    }
+
+    /** Returns the index of the next record to read. */
+    public long next() {
+        return conformance.next();
+    }
+
+    /** @param record the opened record */
+    public Result read(byte[] record, DisclosedValues values) {
+        List<CheckerFinding> findings = conformance.read(next(), record, values);
+        conformance.forgetEnded();
+        return new Result(
+                findings.stream()
+                        .filter(CommitConformance::isObjection)
+                        .findFirst()
+                        .map(found -> found.code() + ": " + formatter.format(found)),
+                conformance.completedUserTasks());
+    }
+
+    private static boolean isObjection(CheckerFinding finding) {
+        return switch (finding.kind()) {
+            case DEVIATION -> !InterventionChecker.isIntervention(finding);
+            case NOT_JUDGED -> ENDS_CHECKING.contains(finding.code());
+            case PREMISE, OMISSION, PROPOSED, RECORDED -> false;
+        };
+    }
+
+    /** Writes the cases to the store, and returns the remaining state. */
+    public byte[] snapshot() {
+        return conformance.snapshot();
+    }
+}

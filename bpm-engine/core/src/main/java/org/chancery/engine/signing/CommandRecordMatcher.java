@@ -1,0 +1,181 @@
+package org.chancery.engine.signing;
+
+import static org.chancery.engine.signing.MismatchException.require;
+
+import java.lang.reflect.Parameter;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.RouteByCase;
+import org.chancery.engine.api.RouteById;
+import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.cases.CaseStarter;
+import org.chancery.engine.cluster.CommandSigner;
+import org.chancery.engine.command.AuthorizationInterceptor;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.mandate.MandateInterceptor;
+import org.chancery.engine.mandate.MandatePolicy;
+import org.chancery.engine.persistence.FormSubmission;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.engine.task.DefaultUserTaskService;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.SubjectKeyStore;
+
+/**
+ * Decides whether a record from the leader does what this node's user has asked for. It repeats the command's
+ * authorisation, and compares the case, the task, the form and its values. Unlike the ledger's validator, it can use the
+ * clock and personal data, and a wrong refusal fails only one command. Thread-safe.
+ */
+public record CommandRecordMatcher(
+        TransactionRunner transactions,
+        CaseStarter starter,
+        DefaultUserTaskService tasks,
+        MandatePolicy mandates,
+        SubjectKeyStore keys,
+        EngineConfig config)
+        implements CommandSigner.RecordMatcher {
+
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
+
+    /** The events that count as a user's own act, each with the start of the names of the commands that cause it. */
+    private static final Map<String, String> PERSONAL_ACTS = Map.of(
+            "application-withdrawn", "cases.withdraw",
+            "party-joined", "parties.join",
+            "sent-back", "standard-actions.send-back",
+            "request-opened", "standard-actions.ask-",
+            "message-posted", "standard-actions.",
+            "clock-extended", "sla.extend",
+            "erasure-requested", "erasures.request",
+            "erasure-confirmed", "erasures.confirm",
+            "deviation-proposed", "certifications.propose",
+            "deviation-recorded", "certifications.confirm");
+
+    /** The commands besides applications that open a case in their user's name. */
+    private static final Set<String> OPENS_CASE = Set.of("appeals.lodge", "appeals.continue");
+
+    @Override
+    public Optional<String> findMismatch(UUID commandId, ServiceCall command, OpenedRecord record) {
+        try {
+            new AuthorizationInterceptor(config.clock(), _ -> null).invoke(command);
+            match(commandId, command, record);
+            return Optional.empty();
+        } catch (MismatchException e) {
+            return Optional.of(command + ": " + e.getMessage());
+        } catch (EngineException e) {
+            return Optional.of(command + ": this node would refuse the command with " + e.code());
+        }
+    }
+
+    private void match(UUID commandId, ServiceCall command, OpenedRecord record) {
+        String name = command.command().orElseThrow().value();
+        Instant time = Instant.parse(record.header().path("time").asString(""));
+        require(
+                Duration.between(time, config.clock().instant()).abs().compareTo(MAX_CLOCK_SKEW) <= 0,
+                "its time is wrong");
+        for (ParsedTransition event : record.transitions()) {
+            require(name.startsWith(PERSONAL_ACTS.getOrDefault(event.type(), "")), "it has the event " + event.type());
+        }
+        require(
+                record.decisions().size() == (name.equals("tasks.complete") ? 1 : 0),
+                "it completes other tasks than the command");
+        List<RowImage> newCases = record.images("CH_CASE_SALT").toList();
+        if (name.startsWith("cases.start")) {
+            require(record.id().equals(commandId) && newCases.size() == 1, "it repeats the application");
+            matchApplication(command, record, newCases.getFirst());
+            return;
+        }
+        require(newCases.isEmpty() || OPENS_CASE.contains(name), "it opens a case");
+        Optional<CaseEntity> file = transactions.run(connection -> findCase(connection, command));
+        Actor user = command.actor().orElseThrow();
+        Actor acting = file.map(found -> transactions.run(connection -> mandates.resolve(connection, user, found)))
+                .orElse(user);
+        require(
+                acting.agent().isPresent() || record.actor("agent").isEmpty(),
+                "it acts under a mandate that its user does not have");
+        require(
+                file.isEmpty()
+                        || record.part().cases().isEmpty()
+                        || !newCases.isEmpty()
+                        || record.part().cases().getFirst().equals(file.get().number()),
+                "it is about another case");
+        if (name.equals("tasks.complete")) {
+            require(file.isPresent(), "this node does not know the task");
+            matchDecision(command, acting, file.get(), record);
+        }
+    }
+
+    private static Optional<CaseEntity> findCase(Connection connection, ServiceCall command) {
+        Parameter[] parameters = command.method().getParameters();
+        return parameters.length > 1
+                        && (parameters[1].isAnnotationPresent(RouteByCase.class)
+                                || parameters[1].isAnnotationPresent(RouteById.class))
+                ? MandateInterceptor.findCase(connection, command)
+                : Optional.empty();
+    }
+
+    private void matchDecision(ServiceCall command, Actor acting, CaseEntity file, OpenedRecord record) {
+        DefaultUserTaskService.Completion expected =
+                tasks.previewCompletion(acting, (String) command.arguments().get(1), formAt(command, 2));
+        byte[] salt = transactions.run(connection -> Jdbc.query(
+                        connection,
+                        "select SALT_ from CH_CASE_SALT where ROOT_ = ?",
+                        row -> row.getBytes(1),
+                        file.rootId())
+                .getFirst());
+        ParsedTransition decision =
+                record.transitions().get(record.decisions().iterator().next());
+        require(
+                decision.inherited("case").equals(RecordDigests.pseudonym(salt, file.number()))
+                        && decision.text("instance")
+                                .equals(RecordDigests.activityTag(salt, expected.activityInstance())),
+                "it completes another task");
+        require(decision.text("form").equals(Sha256.base64Url(expected.form())), "it names another form");
+        new SubmissionMatcher(record, salt, keys, config.zone()).match(expected.submission());
+    }
+
+    /** The last three arguments of each way to apply are the service, the form and the idempotency key. */
+    private void matchApplication(ServiceCall command, OpenedRecord record, RowImage saltRow) {
+        Actor user = command.actor().orElseThrow();
+        List<Object> arguments = command.arguments();
+        int last = arguments.size() - 1;
+        String service = (String) arguments.get(last - 2);
+        Actor applicant = switch (arguments.get(last - 3)) {
+            case String principal ->
+                mandates.requirePrincipal(user, principal, service).representedBy(user);
+            case Object named -> (Actor) named;
+        };
+        if (command.method().getName().equals("startOnBehalf")) {
+            user.requireCounter();
+        }
+        require(applicant.agent().isPresent() != record.actor("agent").isEmpty(), "it names another applicant");
+        require(record.part().cases().equals(List.of(saltRow.value("NUMBER_"))), "it is about another case");
+        require(
+                record.transitions().stream()
+                        .filter(event -> event.type().equals("started"))
+                        .findFirst()
+                        .filter(start -> start.inherited("process").equals(service))
+                        .isPresent(),
+                "it applies for another service");
+        FormSubmission expected =
+                starter.preview(user, applicant, service, formAt(command, last - 1), (String) arguments.get(last));
+        new SubmissionMatcher(record, (byte[]) saltRow.value("SALT_"), keys, config.zone()).match(expected);
+    }
+
+    @SuppressWarnings("unchecked") // the command's signature says so
+    private static Map<String, Object> formAt(ServiceCall command, int position) {
+        return (Map<String, Object>) command.arguments().get(position);
+    }
+}

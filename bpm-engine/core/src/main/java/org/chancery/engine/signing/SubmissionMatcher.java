@@ -1,0 +1,106 @@
+package org.chancery.engine.signing;
+
+import static org.chancery.engine.signing.MismatchException.require;
+
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.chancery.engine.api.value.CaseValueCodec;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.api.value.StoredVariable;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.persistence.FormSubmission;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.SubmittedPersonalData;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.SubjectKeyStore;
+
+/**
+ * Compares what a user has entered in a form with a record's events and rows.
+ *
+ * @param salt that of the record's case
+ */
+record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys, ZoneId zone) {
+
+    /** @throws MismatchException if a value is changed, missing or added */
+    void match(FormSubmission submission) {
+        List<CommittedValue> committed = record.committedValues(salt);
+        matchVariables(submission, committed);
+        matchPersonalData(submission.personal(), committed);
+    }
+
+    /** A form's variables precede the first step. The ledger's validator checks what follows. */
+    private void matchVariables(FormSubmission submission, List<CommittedValue> committed) {
+        Map<String, Object> recorded = new HashMap<>();
+        for (int number = 0; number < record.firstStep(); number++) {
+            ParsedTransition event = record.transitions().get(number);
+            if (event.type().equals("variable") && !event.members().has("mapping")) {
+                require(
+                        event.inherited("case").equals(RecordDigests.pseudonym(salt, caseNumber())),
+                        "it sets variables of another case");
+                event.members()
+                        .path("facts")
+                        .propertyStream()
+                        .forEach(fact -> recorded.put(fact.getKey(), CaseValueCodec.decode(fact.getValue())));
+                for (CommittedValue value : committed) {
+                    if (value.transition() == number) {
+                        require(value.opened().isPresent(), "its rows lack the value of " + value.name());
+                        recorded.put(
+                                value.name(),
+                                StoredVariable.parse(
+                                                value.opened().orElseThrow().value())
+                                        .value());
+                    }
+                }
+            }
+        }
+        recorded.keySet().removeAll(submission.otherVariables());
+        require(recorded.keySet().equals(submission.variables().keySet()), "it sets other variables than the form has");
+        submission
+                .variables()
+                .forEach((name, value) -> require(
+                        CaseValues.areEqual(
+                                CaseValues.asVariable(value, zone), CaseValues.asVariable(recorded.get(name), zone)),
+                        "it changes the value of " + name));
+    }
+
+    private void matchPersonalData(SubmittedPersonalData personal, List<CommittedValue> committed) {
+        Set<String> entered = committed.stream()
+                .filter(value ->
+                        record.transitions().get(value.transition()).type().equals("entered")
+                                && value.opened().isPresent())
+                .map(CommittedValue::name)
+                .collect(Collectors.toSet());
+        require(entered.containsAll(personal.names()), "it leaves out a personal field");
+        for (String name : personal.names()) {
+            List<RowImage> rows = record.images("CH_FIELD")
+                    .filter(row -> row.key()[1].equals(name))
+                    .toList();
+            require(
+                    !rows.isEmpty() && rows.stream().allMatch(row -> holds(row, personal)),
+                    "it changes the personal field " + name);
+        }
+    }
+
+    private boolean holds(RowImage row, SubmittedPersonalData personal) {
+        return row.key()[0].equals(caseNumber())
+                && row.value("PERSON_ID_") instanceof String subject
+                && row.value("CIPHERTEXT_") instanceof byte[] ciphertext
+                && row.value("COMMITMENT_") instanceof String commitment
+                && personal.isStoredIn(
+                        caseNumber(),
+                        new PersonalFieldRepository.EncryptedRow((String) row.key()[1], subject, ciphertext),
+                        commitment,
+                        keys);
+    }
+
+    private String caseNumber() {
+        return record.part().cases().getFirst();
+    }
+}

@@ -1,0 +1,39 @@
+package org.chancery.engine.gate;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.chancery.engine.api.RecordId;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.MemberSignature;
+import org.chancery.ledger.RecordOpening;
+
+/**
+ * A user's record as the leader shows it to the organisation that must sign it.
+ *
+ * @param leaf its public part. That of a confidential record has no {@code private} hash yet.
+ * @param rows the plaintext of its private part, without the opening
+ */
+public record UnsignedRecord(UUID id, String time, String leaf, RecordOpening opening, byte[] rows) {
+
+    public MemberSignature.Claims claims(String log, String member) {
+        return new MemberSignature.Claims(
+                log,
+                member,
+                RecordId.format(id),
+                time,
+                MemberSignature.contentHash(leaf, opening),
+                RecordDigests.hash(rows));
+    }
+
+    /** Encodes the record for {@link OpenedRecord#decode}: the leaf's length (4 bytes), the leaf and the private part. */
+    public byte[] encode() {
+        byte[] text = leaf.getBytes(StandardCharsets.UTF_8);
+        byte[] plain = opening.lines().isEmpty() ? rows : opening.prependTo(rows);
+        return ByteBuffer.allocate(Integer.BYTES + text.length + plain.length)
+                .putInt(text.length)
+                .put(text)
+                .put(plain)
+                .array();
+    }
+}

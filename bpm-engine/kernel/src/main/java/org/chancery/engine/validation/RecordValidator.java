@@ -1,0 +1,263 @@
+package org.chancery.engine.validation;
+
+import static org.chancery.engine.validation.InvalidRecordException.require;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.chancery.audit.conformance.CheckerStateStore;
+import org.chancery.engine.api.value.StoredVariable;
+import org.chancery.engine.conformance.CommitConformance;
+import org.chancery.engine.conformance.DisclosedValues;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.recovery.SchemaInstaller;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.EntryValidator;
+import org.chancery.ledger.GroupCipher;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.Violation;
+import org.chancery.ledger.Violation.Rule;
+
+/**
+ * Validates the engine's records: first by the {@link RecordRules}, then by replaying their events on their models. It
+ * reads only the log, never a database or a clock. See {@code docs/reference/consortium.md}.
+ */
+public final class RecordValidator implements EntryValidator {
+
+    /** The version of the rules. Any change of a verdict needs a new one, including a change of the checker. */
+    public static final int RULES = 1;
+
+    private static final String SNAPSHOT = "validator snapshot";
+    private static final String POSITION = "validator position";
+
+    private final GroupCipher cipher;
+    private final LongFunction<Optional<Leaf>> leaves;
+    private final ValidatorStateFile state;
+    private final RecordIndex index;
+    private CommitConformance checker;
+
+    /** Makes this validator available to the ledger. */
+    public static final class Provider implements EntryValidator.Factory {
+
+        /** Includes the features that this node does not list, so that a verdict does not depend on settings. */
+        private static final class Installed {
+            static final GatedSchema SCHEMA = new SchemaInstaller().loadInstalledSchema();
+        }
+
+        @Override
+        public boolean supports(int rules) {
+            return rules == RULES;
+        }
+
+        @Override
+        public EntryValidator open(Path directory, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
+            return new RecordValidator(directory, cipher, leaves);
+        }
+    }
+
+    private final GatedSchema schema = Provider.Installed.SCHEMA;
+
+    private RecordValidator(Path directory, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
+        this.cipher = cipher;
+        this.leaves = leaves;
+        state = new ValidatorStateFile(directory.resolve("state.sqlite"));
+        index = new RecordIndex(state);
+        boolean current = state.get(POSITION)
+                .map(saved -> new String(saved, StandardCharsets.UTF_8))
+                .filter(saved ->
+                        describePosition(Long.parseLong(saved.split(" ")[0])).equals(Optional.of(saved)))
+                .isPresent();
+        if (!current) {
+            state.clear();
+        }
+        checker = restoreChecker();
+    }
+
+    /** Identifies the checker's code and the log up to this size; empty if either is unavailable. */
+    private Optional<String> describePosition(long size) {
+        return leaves.apply(size - 1)
+                .flatMap(last -> CommitConformance.version()
+                        .map(code -> size + " " + RecordDigests.hash(last.publicPart()) + " " + code));
+    }
+
+    private CommitConformance restoreChecker() {
+        CheckerStateStore store = new CheckerStateStore() {
+            @Override
+            public Optional<byte[]> get(String name) {
+                return state.get("checker " + name);
+            }
+
+            @Override
+            public void put(String name, byte[] value) {
+                state.put("checker " + name, value);
+            }
+
+            @Override
+            public byte[] entry(long leaf) {
+                return readAccepted(leaf).json();
+            }
+        };
+        return new CommitConformance(index::findFile, store, leaf -> disclose(readAccepted(leaf)), state.get(SNAPSHOT));
+    }
+
+    private OpenedRecord readAccepted(long leaf) {
+        try {
+            return open(leaves.apply(leaf).orElseThrow());
+        } catch (RuntimeException e) {
+            throw state.fail(e);
+        }
+    }
+
+    private OpenedRecord open(Leaf leaf) {
+        byte[] plain =
+                leaf.privatePart().length == 0 ? leaf.privatePart() : cipher.decrypt(leaf.id(), leaf.privatePart());
+        return OpenedRecord.of(leaf.publicPart(), plain, schema);
+    }
+
+    @Override
+    public long size() {
+        return checker.next();
+    }
+
+    @Override
+    public void replay(Leaf leaf) {
+        OpenedRecord record = readAccepted(leaf.index());
+        add(record, disclose(record));
+    }
+
+    @Override
+    public Optional<Violation> precheck(Leaf candidate, MemberRoster roster) {
+        try {
+            checkRules(candidate, roster);
+            return Optional.empty();
+        } catch (InvalidRecordException e) {
+            return Optional.of(e.violation());
+        }
+    }
+
+    @Override
+    public Optional<Violation> validate(Leaf candidate, MemberRoster roster) {
+        try {
+            checkEvents(checkRules(candidate, roster));
+            return Optional.empty();
+        } catch (InvalidRecordException e) {
+            return Optional.of(e.violation());
+        }
+    }
+
+    /** A record with the variables that its rows hold. */
+    private record DisclosedRecord(OpenedRecord record, DisclosedValues values) {}
+
+    private DisclosedRecord checkRules(Leaf candidate, MemberRoster roster) throws InvalidRecordException {
+        try {
+            OpenedRecord record = open(candidate);
+            new RecordRules(index, roster).check(candidate, record);
+            List<CommittedValue> values = record.committedValues(index.firstSalt(record));
+            for (CommittedValue value : values) {
+                require(
+                        value.opened().isPresent()
+                                || !isCaseData(record.transitions().get(value.transition())),
+                        Rule.VALUES,
+                        "its rows do not hold the committed value of " + value.name());
+            }
+            return new DisclosedRecord(record, disclose(record, values));
+        } catch (RuntimeException malformed) {
+            state.requireHealthy();
+            // Other messages may quote the record.
+            boolean plain = malformed instanceof LedgerException.Unreadable
+                    || malformed.getClass() == IllegalArgumentException.class;
+            throw new InvalidRecordException(
+                    Rule.FORMAT,
+                    "it cannot be read: "
+                            + (plain
+                                    ? malformed.getMessage()
+                                    : malformed.getClass().getSimpleName()));
+        }
+    }
+
+    private static boolean isCaseData(ParsedTransition event) {
+        return event.type().equals("variable") || event.type().equals("entered");
+    }
+
+    private void checkEvents(DisclosedRecord checked) throws InvalidRecordException {
+        try {
+            CommitConformance.Result result = add(checked.record(), checked.values());
+            require(
+                    result.objection().isEmpty(),
+                    Rule.EVENTS,
+                    result.objection().orElse(""));
+            // An organisation recognises a decision by this form, and signs only the one that its user has made.
+            require(
+                    checked.record().decisions().containsAll(result.completedUserTasks()),
+                    Rule.EVENTS,
+                    "it completes a task without saying so");
+        } catch (InvalidRecordException e) {
+            revert();
+            throw e;
+        } catch (LedgerException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError unchecked) {
+            revert();
+            throw new InvalidRecordException(
+                    Rule.EVENTS,
+                    "the checker fails on it: " + unchecked.getClass().getSimpleName());
+        }
+    }
+
+    private void revert() {
+        state.rollback();
+        checker = restoreChecker();
+    }
+
+    private CommitConformance.Result add(OpenedRecord record, DisclosedValues values) {
+        index.add(record);
+        try {
+            CommitConformance.Result result = checker.read(record.json(), values);
+            state.requireHealthy();
+            return result;
+        } catch (CheckerStateStore.StateMismatchException e) {
+            throw state.fail(e);
+        }
+    }
+
+    private DisclosedValues disclose(OpenedRecord record) {
+        return disclose(record, record.committedValues(index.firstSalt(record)));
+    }
+
+    /** Personal variables stay unknown, because their keys are not in the log. */
+    private static DisclosedValues disclose(OpenedRecord record, List<CommittedValue> values) {
+        Map<Integer, Map<String, Object>> variables = new HashMap<>();
+        for (CommittedValue value : values) {
+            value.opened()
+                    .filter(_ ->
+                            record.transitions().get(value.transition()).type().equals("variable"))
+                    .map(opened -> StoredVariable.parse(opened.value()))
+                    .filter(stored -> !stored.isPersonal())
+                    .ifPresent(stored -> variables
+                            .computeIfAbsent(value.transition(), _ -> new HashMap<>())
+                            .put(value.name(), stored.value()));
+        }
+        return new DisclosedValues(variables, Map.of(), Map.of());
+    }
+
+    @Override
+    public void save() {
+        state.put(SNAPSHOT, checker.snapshot());
+        describePosition(size()).ifPresent(position -> state.put(POSITION, position.getBytes(StandardCharsets.UTF_8)));
+        state.commit();
+    }
+
+    @Override
+    public void close() {
+        state.close();
+    }
+}

@@ -1,0 +1,460 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.chancery.engine.ThreeNodeFixture.await;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
+
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.KeyFactory;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.X509EncodedKeySpec;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.chancery.audit.VerifyCommand;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.EngineAvailability;
+import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.cluster.CommandSigner;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceInvoker;
+import org.chancery.engine.fixtures.TestActors;
+import org.chancery.engine.fixtures.TestEngines;
+import org.chancery.engine.fixtures.ValidatingMember;
+import org.chancery.engine.gate.ForgedRecord;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Consortium;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.PortAllocator;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.Violation;
+import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.ledger.raft.consensus.LedgerAppender;
+import org.chancery.ledger.raft.consensus.RaftVoter;
+import org.chancery.ledger.raft.consortium.RosterFile;
+import org.chancery.ledger.raft.group.LocalVoterGroup;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
+import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
+import org.chancery.ledger.raft.voter.VoterSlot;
+import org.chancery.ledger.verify.ReceiptText;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Four organisations, each with a real voter and an engine. The fourth leads and lies (I14). */
+@Tag(Suite.CLUSTER)
+class ConsortiumIT {
+
+    private static final String LOG = ValidatingMember.LOG;
+    private static final int PORTAL = 1;
+    private static final int MARKET = 2;
+    private static final int REVENUE = 3;
+    private static final int LIAR = 4;
+    private static final List<Integer> HONEST = List.of(PORTAL, MARKET, REVENUE);
+    private static final List<String> NAMES = List.of("portal", "market", "revenue", "police");
+    private static final List<String> DEPARTMENTS = List.of("public", "amr", "tax", "psb");
+    private static final Map<String, Object> GRANT = Map.of("verdict", "grant", "reason", "Complete");
+
+    @TempDir
+    Path temp;
+
+    private final Map<Integer, Node> nodes = new ConcurrentSkipListMap<>();
+
+    /** Changes the records that the liar asks others to sign. */
+    private volatile UnaryOperator<ForgedRecord> lie = UnaryOperator.identity();
+
+    private record Node(LocalVoterGroup voter, Engine engine) {
+        Ledger ledger() {
+            return voter.ledger();
+        }
+
+        Consortium consortium() {
+            return ledger().consortium().orElseThrow();
+        }
+
+        void stop() {
+            try (voter) {
+                engine.close();
+            }
+        }
+    }
+
+    @BeforeEach
+    void startAndEnrol() throws Exception {
+        ClusterSetup.bootstrap(
+                LOG,
+                IntStream.rangeClosed(1, 4)
+                        .mapToObj(node -> new ClusterSetup.NodeSpec(directory(node), "127.0.0.1", PortAllocator.next()))
+                        .toList(),
+                SigningConfig.ED25519_ONLY);
+        CompletableFuture.allOf(IntStream.rangeClosed(1, 4)
+                        .mapToObj(node -> CompletableFuture.runAsync(() -> start(node), Thread.ofPlatform()::start))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+        await(
+                "the service",
+                () -> nodes.values().stream()
+                        .noneMatch(node -> node.engine().models().services().isEmpty()));
+        enrol(writeRoster(1, UnaryOperator.identity(), List.of(PORTAL, MARKET, REVENUE, LIAR)));
+        lead(LIAR);
+    }
+
+    @AfterEach
+    void stop() {
+        nodes.values().parallelStream().forEach(Node::stop);
+    }
+
+    private Path directory(int node) {
+        return temp.resolve("node-" + node);
+    }
+
+    private void start(int node) {
+        LocalVoterGroup voter = LocalVoterGroup.start(ThreeNodeFixture.config(directory(node)));
+        EngineConfig config = TestEngines.licenceConfig(
+                        "engine-" + node,
+                        new EngineConfig.Database.H2(directory(node).resolve("engine/h2")))
+                .withDataDirectory(directory(node).resolve("engine"))
+                .withDirectDeployment(true);
+        nodes.put(
+                node,
+                new Node(
+                        voter,
+                        EngineNode.start(
+                                config, node == LIAR ? lying(voter.ledger()) : voter.ledger(), voter.subjectKeys())));
+    }
+
+    private Ledger lying(Ledger ledger) {
+        ClusterMessaging honest = ledger.messaging().orElseThrow();
+        ClusterMessaging lying = proxy(ClusterMessaging.class, call -> {
+            if (call.method().getName().equals("request")
+                    && call.arguments().get(1).equals(CommandSigner.TOPIC)) {
+                call.arguments()
+                        .set(
+                                2,
+                                lie.apply(ForgedRecord.ofRequest(ledger.cipher(), (byte[])
+                                                call.arguments().get(2)))
+                                        .toUnsigned()
+                                        .encode());
+            }
+            return call.invokeOn(honest);
+        });
+        return proxy(
+                Ledger.class,
+                call -> call.method().getName().equals("messaging") ? Optional.of(lying) : call.invokeOn(ledger));
+    }
+
+    private static <T> T proxy(Class<T> type, ServiceInvoker handler) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (_, method, arguments) -> handler.invoke(
+                        new ServiceCall(type, method, arguments == null ? List.of() : Arrays.asList(arguments)))));
+    }
+
+    private List<LogKeyAdmin.Officer> officers(int node) {
+        return Stream.of("a", "b")
+                .map(name -> NAMES.get(node - 1) + "-" + name)
+                .map(name -> new LogKeyAdmin.Officer(name, temp.resolve(name + ".p12")))
+                .toList();
+    }
+
+    private RosterFile writeRoster(int number, UnaryOperator<String> change, List<Integer> signers) throws IOException {
+        StringBuilder text =
+                new StringBuilder("chancery-members v1\nlog %s\nnumber %s\nrules 1\n".formatted(LOG, number));
+        for (int node = 1; node <= 4; node++) {
+            text.append("member %s\nhost %1$s.example\nnode voter-%s %s\ndepartment %s\n"
+                    .formatted(
+                            NAMES.get(node - 1),
+                            node,
+                            RosterFile.nodeKeys(directory(node)).get("voter-" + node),
+                            DEPARTMENTS.get(node - 1)));
+            officers(node)
+                    .forEach(officer -> text.append("officer ")
+                            .append(LogKeyAdmin.loadOrCreateOfficerKey(officer))
+                            .append('\n'));
+        }
+        RosterFile file =
+                new RosterFile(Files.writeString(temp.resolve("roster-" + number), change.apply(text.toString())));
+        signers.forEach(node ->
+                officers(node).forEach(officer -> file.sign(note -> OfficerSignatures.sign(officer, note))));
+        return file;
+    }
+
+    private void enrol(RosterFile roster) throws Exception {
+        for (int node : nodes.keySet()) {
+            Files.copy(roster.file(), RosterFile.in(directory(node)).file(), StandardCopyOption.REPLACE_EXISTING);
+        }
+        Optional<MemberRoster> expected = Optional.of(roster.read().roster());
+        await(
+                "the roster",
+                () -> nodes.values().stream()
+                        .allMatch(node -> node.consortium().roster().equals(expected)));
+    }
+
+    private void lead(int node) throws InterruptedException {
+        String voter = "voter-" + node;
+        await(voter + " as the leader", () -> {
+            ClusterMessaging members = nodes.get(node).ledger().messaging().orElseThrow();
+            members.leader().filter(leader -> !leader.equals(voter)).ifPresent(leader -> {
+                RaftVoter raft =
+                        nodes.get(node).voter().slot(voter).requireRunning().voter();
+                try {
+                    raft.connections()
+                            .transferLeadership(
+                                    raft.membership().ledgerGroup(),
+                                    RaftPeerId.valueOf(leader),
+                                    RaftPeerId.valueOf(voter),
+                                    Duration.ofSeconds(2));
+                } catch (IOException notYet) {
+                    // the next attempt follows
+                }
+            });
+            return engine(node).availability() == EngineAvailability.OPEN;
+        });
+    }
+
+    private Engine engine(int node) {
+        return nodes.get(node).engine();
+    }
+
+    private String apply(String key) {
+        return engine(PORTAL).cases().start(FOUNDER, "licence", LicenceBundles.application(), key);
+    }
+
+    private void complete(int node, Actor clerk, String number, Map<String, Object> values)
+            throws InterruptedException {
+        await("the task", () -> !engine(node).tasks().inbox(clerk, number).isEmpty());
+        engine(node)
+                .tasks()
+                .complete(
+                        clerk,
+                        engine(node).tasks().inbox(clerk, number).getFirst().id(),
+                        values);
+    }
+
+    /** Proposes an entry as a modified node would: without asking its own validator. */
+    private void proposeAsLiar(LedgerEntry entry) {
+        VoterSlot slot = nodes.get(LIAR).voter().slot("voter-4");
+        long term = nodes.get(LIAR).ledger().writableTerm().orElseThrow();
+        assertThatThrownBy(() -> new LedgerAppender(slot.dispatcher(), Duration.ofSeconds(10), _ -> true)
+                        .append(slot.requireRunning().main(), entry, term))
+                .isInstanceOf(LedgerException.Invalid.class);
+    }
+
+    private void assertSameLog() throws InterruptedException {
+        await(
+                "equal logs",
+                () -> nodes.values().stream()
+                                .map(node -> node.ledger().head())
+                                .distinct()
+                                .count()
+                        == 1);
+    }
+
+    @Test
+    void eachOrganisationSignsForItsOwnUsersAndNoOther() throws Exception {
+        String number = apply("a");
+        complete(MARKET, AMR_LI, number, GRANT);
+        verifySignatureInReceipt(number);
+
+        // The liar shows the tax office another record than it would commit. Neither is signed or committed.
+        lie = record -> record.replace("\"form\":\"", "\"form\":\"x");
+        assertThatThrownBy(() -> complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3)))
+                .hasMessageContaining("consortium.not-signed");
+        lie = UnaryOperator.identity();
+
+        // Nobody gets a signature, or an honest leader's help, for another organisation's clerk.
+        String task = engine(REVENUE).tasks().inbox(TAX_ZHAO, number).getFirst().id();
+        assertThatThrownBy(() -> engine(LIAR).tasks().claim(TAX_ZHAO, task))
+                .hasMessageContaining("consortium.other-member");
+        lead(REVENUE);
+        assertThat(forwardAsLiar(REVENUE, TAX_ZHAO, task)).contains("consortium.other-member");
+        lead(MARKET);
+        assertThat(forwardAsLiar(MARKET, TAX_ZHAO, task)).contains("consortium.not-signed");
+        assertThatThrownBy(() -> engine(LIAR)
+                        .models()
+                        .deploy(
+                                TestActors.person("p-rogue", "psb", Actor.Role.ANALYST),
+                                "own",
+                                LicenceBundles.withoutPublicFacts().resources()))
+                .hasMessageContaining("consortium.shared-change");
+
+        // Three organisations take the liar's department away, and work goes on under the new roster.
+        enrol(writeRoster(2, text -> text.replace("department psb", "department none"), HONEST));
+        complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
+        assertSameLog();
+        assertThat(nodes.values())
+                .allSatisfy(
+                        node -> assertThat(node.consortium().rejectedEntries()).isEmpty());
+    }
+
+    private String forwardAsLiar(int leader, Actor actor, String task) {
+        Map<String, Object> user = Map.of(
+                "personId",
+                actor.personId(),
+                "organisation",
+                actor.organisation(),
+                "roles",
+                actor.roles(),
+                "groups",
+                actor.groups());
+        String request = JsonCodec.write(Map.of(
+                "id",
+                UUID.randomUUID(),
+                "term",
+                Long.MAX_VALUE,
+                "command",
+                "tasks.claim",
+                "arguments",
+                List.of(user, task)));
+        byte[] response = nodes.get(LIAR)
+                .ledger()
+                .messaging()
+                .orElseThrow()
+                .request(
+                        "voter-" + leader, "command", request.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(30));
+        return new String(response, StandardCharsets.UTF_8);
+    }
+
+    /** Nimbus verifies the JWS, and this method recomputes its {@code content} from the specification alone. */
+    private void verifySignatureInReceipt(String number) throws Exception {
+        assertThat(engine(PORTAL).catchUp(Duration.ofSeconds(30))).isTrue();
+        long leaf = engine(PORTAL).cases().auditTrail(FOUNDER, number).getLast().leaf();
+        String receipt = engine(PORTAL).cases().receipt(FOUNDER, number, leaf).text();
+        List<String> lines = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8))
+                .opening()
+                .lines();
+        String jws = JsonCodec.parse(lines.getFirst().split(" ", 2)[1])
+                .path("actor")
+                .path("jws")
+                .asString("");
+        byte[] key = Base64.getDecoder()
+                .decode(RosterFile.nodeKeys(directory(PORTAL)).get("voter-2"));
+        JWSObject signed = JWSObject.parse(jws);
+
+        assertThat(signed.verify(new ECDSAVerifier(
+                        (ECPublicKey) KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(key)))))
+                .isTrue();
+        String digests = lines.stream()
+                .map(line -> line.contains(" ") ? Sha256.base64Url(line.replace("\"jws\":\"" + jws + "\",", "")) : line)
+                .collect(Collectors.joining());
+        assertThat(signed.getPayload().toJSONObject())
+                .containsEntry("iss", "market")
+                .containsEntry("aud", LOG)
+                .containsEntry("content", Sha256.base64Url(digests));
+
+        Files.writeString(temp.resolve("decision.receipt"), receipt);
+        Files.writeString(
+                temp.resolve("other-roster"),
+                Files.readString(temp.resolve("roster-1")).replace("member market", "member bazaar"));
+        assertThat(verify()).contains("names the organisation market", "tolerates: 1 of 4");
+        assertThat(verify("--members", "roster-1")).contains("is signed by the organisation market");
+        assertThat(verify("--members", "other-roster")).startsWith("NOT VALID");
+    }
+
+    private String verify(String... options) {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
+        new VerifyCommand(Locale.ENGLISH, out, out)
+                .run(
+                        temp,
+                        Stream.concat(
+                                        Stream.of("decision.receipt", "--policy", "node-1/witnesses.policy"),
+                                        Stream.of(options))
+                                .toList());
+        return text.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void leaderOfAnInvalidRecordIsExcludedAndTheOthersGoOn() throws Exception {
+        String number = apply("a");
+        complete(MARKET, AMR_LI, number, Map.of("verdict", "supplement"));
+        complete(PORTAL, FOUNDER, number, Map.of("plans", "More"));
+        Ledger ledger = nodes.get(LIAR).ledger();
+        Leaf last = ledger.leaf(
+                engine(PORTAL).cases().auditTrail(FOUNDER, number).getLast().leaf());
+        LedgerEntry replayed = ForgedRecord.of(
+                        ledger.cipher(), new LedgerEntry(last.id(), last.publicPart(), last.privatePart()))
+                .withId(UUID.randomUUID())
+                .entry();
+
+        long lied = System.nanoTime();
+        proposeAsLiar(replayed);
+        await(
+                "the exclusion",
+                () -> HONEST.stream()
+                        .allMatch(node ->
+                                nodes.get(node).consortium().excludedLeaders().equals(Set.of("voter-4"))));
+        complete(MARKET, AMR_LI, number, GRANT);
+        System.out.println("A task was completed "
+                + Duration.ofNanos(System.nanoTime() - lied).toMillis() + " ms after the lie");
+
+        assertSameLog(); // the liar still follows
+        for (int node : HONEST) {
+            assertThat(nodes.get(node).ledger().find(replayed.id())).isEmpty();
+            assertThat(nodes.get(node).consortium().rejectedEntries())
+                    .singleElement()
+                    .satisfies(rejected -> {
+                        assertThat(rejected.violation().rule()).isEqualTo(Violation.Rule.SIGNATURE);
+                        assertThat(rejected.evidence()).content().contains("leader=voter-4");
+                    });
+        }
+
+        // The exclusion survives a restart, and the liar cannot ask for the lead.
+        nodes.remove(REVENUE).stop();
+        start(REVENUE);
+        assertThat(nodes.get(REVENUE).consortium().excludedLeaders()).containsExactly("voter-4");
+        RaftVoter liar =
+                nodes.get(LIAR).voter().slot("voter-4").requireRunning().voter();
+        for (int node : HONEST) {
+            assertThatThrownBy(() -> liar.connections()
+                            .transferLeadership(
+                                    liar.membership().ledgerGroup(),
+                                    RaftPeerId.valueOf("voter-" + node),
+                                    RaftPeerId.valueOf("voter-4"),
+                                    Duration.ofSeconds(2)))
+                    .hasStackTraceContaining("PERMISSION_DENIED");
+        }
+        complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
+        assertSameLog();
+        assertThat(engine(MARKET).catchUp(Duration.ofSeconds(30))).isTrue();
+        assertThat(engine(MARKET).audit(TestActors.AUDITOR).differences()).isEmpty();
+    }
+}
