@@ -1,5 +1,7 @@
 package org.chancery.engine.deployment;
 
+import org.chancery.ledger.Sha256;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -135,6 +137,11 @@ public final class DeploymentResourceCache {
         return findFormFile(deploymentId, formKey)
                 .map(text -> getOrLoad(includes, deploymentId, id -> FormIncludes.of(ModelFiles.read(files(id))))
                         .resolve(text));
+    }
+
+    /** Returns the hash by which records name a form: that of its file, without the sections that it includes. */
+    public String formHash(String definitionId, String formKey) {
+        return Sha256.base64Url(findFormFile(repository.getProcessDefinition(definitionId).getDeploymentId(), formKey).orElseThrow());
     }
 
     private Optional<String> findFormFile(String deploymentId, String formKey) {

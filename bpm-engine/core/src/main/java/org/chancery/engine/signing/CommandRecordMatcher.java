@@ -63,7 +63,7 @@ public record CommandRecordMatcher(
             "deviation-proposed", "certifications.propose",
             "deviation-recorded", "certifications.confirm");
 
-    /** The commands besides applications that open a case in their user's name. */
+    /** The commands besides applications that open a case in their user's name, or record a step in a linked one. */
     private static final Set<String> OPENS_CASE = Set.of("appeals.lodge", "appeals.continue");
 
     @Override
@@ -108,7 +108,7 @@ public record CommandRecordMatcher(
         require(
                 file.isEmpty()
                         || record.part().cases().isEmpty()
-                        || !newCases.isEmpty()
+                        || OPENS_CASE.contains(name)
                         || record.part().cases().getFirst().equals(file.get().number()),
                 "it is about another case");
         if (name.equals("tasks.complete")) {
@@ -142,7 +142,7 @@ public record CommandRecordMatcher(
                         && decision.text("instance")
                                 .equals(RecordDigests.activityTag(salt, expected.activityInstance())),
                 "it completes another task");
-        require(decision.text("form").equals(Sha256.base64Url(expected.form())), "it names another form");
+        require(decision.text("form").equals(expected.formHash()), "it names another form");
         new SubmissionMatcher(record, salt, keys, config.zone()).match(expected.submission());
     }
 

@@ -324,9 +324,9 @@ public final class DefaultUserTaskService implements UserTaskService {
      * What completing a task would record.
      *
      * @param activityInstance the engine's id
-     * @param form the text of the task's form
+     * @param formHash that of the deployed file, as records name it
      */
-    public record Completion(String activityInstance, String form, FormSubmission submission) {}
+    public record Completion(String activityInstance, String formHash, FormSubmission submission) {}
 
     /** Runs the checks of {@link #complete} without changing anything, also on a standby. */
     public Completion previewCompletion(Actor actor, String taskId, Map<String, Object> entered) {
@@ -339,8 +339,7 @@ public final class DefaultUserTaskService implements UserTaskService {
                     .taskForms()
                     .get(task.getTaskDefinitionKey());
             return new Completion(
-                    task.getExecution().getActivityInstanceId(),
-                    models.form(task.getProcessDefinitionId(), key),
+                    task.getExecution().getActivityInstanceId(), models.files().formHash(task.getProcessDefinitionId(), key),
                     new FormSubmission(
                             variablesOf(form, values),
                             form.fields().stream()

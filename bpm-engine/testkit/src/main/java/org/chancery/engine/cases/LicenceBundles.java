@@ -14,7 +14,8 @@ public final class LicenceBundles {
     private static final ServiceBundle WITH_PERSONS = withPersons(LicenceModels.BPMN);
     private static final ServiceBundle WITHOUT_HANDLER = bundle(LicenceModels.BPMN.replace(
             "<serviceTask id=\"promise\" name=\"Promise\" camunda:delegateExpression=\"${promise}\"/>",
-            "<intermediateThrowEvent id=\"promise\"/>"));
+            "<intermediateThrowEvent id=\"promise\"/>"),
+            LicenceModels.REGISTER.replace("{\"type\":\"number\"", "{\"type\":\"group\",\"properties\":{\"include\":\"tax\"}},{\"type\":\"number\""));
     private static final Map<String, FieldValidator> CHECKS = Map.of("citizen-id", value -> Optional.empty());
 
     private LicenceBundles() {}
@@ -23,7 +24,7 @@ public final class LicenceBundles {
         return PLAIN;
     }
 
-    /** Returns a variant that calls no handler, so that its applications can be withdrawn. */
+    /** Returns a variant that calls no handler, so that it can be withdrawn. The registrar's form includes another. */
     public static ServiceBundle withoutHandler() {
         return WITHOUT_HANDLER;
     }

@@ -1,5 +1,7 @@
 package org.chancery.engine.workbench;
 
+import org.chancery.ledger.Ledger;
+
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -65,6 +67,11 @@ public final class OfflineWorkbench implements AutoCloseable {
      */
     public ScenarioService.Report test(ModelFiles files, Locale locale, Consumer<ScenarioService.Result> progress) {
         return new WitnessedScenarioRunner(engine, others, config.businessCalendar(), locale).run(files, progress);
+    }
+
+    /** Returns the sandbox's ledger. It holds the records of the scenario that ran last. */
+    public Ledger ledger() {
+        return engine.ledger();
     }
 
     @Override

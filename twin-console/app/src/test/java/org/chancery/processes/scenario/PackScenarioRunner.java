@@ -26,10 +26,11 @@ public final class PackScenarioRunner {
     private PackScenarioRunner() {}
 
     /** Returns a sandbox with only the services that the pack needs, because each one slows down every scenario. */
-    public static OfflineWorkbench newWorkbench(ModelFiles pack) {
+    public static OfflineWorkbench newWorkbench(ModelFiles pack, ModelFiles... further) {
         List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
         List<ModelFiles> others = new ArrayList<>(ShippedPacks.findMissing(bundle));
         others.addAll(requiredByFeatures());
+        others.addAll(List.of(further));
         return new OfflineWorkbench(CLOCK, bundle, StandardFieldChecks.all(CLOCK, LEGAL), others);
     }
 
