@@ -1,24 +1,25 @@
 package org.chancery.distribution;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
 import java.util.ArrayList;
-import org.chancery.rules.LegalClock;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.chancery.engine.api.model.ModelFiles;
-import org.junit.jupiter.api.Named;
-import org.chancery.engine.workbench.OfflineWorkbench;
-import org.chancery.processes.scenario.PackScenarioRunner;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.chancery.engine.api.workbench.ScenarioService;
-import org.chancery.processes.ShippedPacks;
 import java.util.stream.Stream;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ScenarioService;
+import org.chancery.engine.fixtures.ValidatingMember;
+import org.chancery.engine.workbench.OfflineWorkbench;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.scenario.PackScenarioRunner;
+import org.chancery.rules.LegalClock;
 import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.chancery.engine.fixtures.ValidatingMember;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member of a consortium rejects no record of any shipped scenario (I14). */
 @Tag(Suite.FAULTS)
@@ -27,7 +28,8 @@ class ShippedScenariosValidationIT {
     static Stream<Named<ModelFiles>> packs() {
         return ShippedPacks.available().stream()
                 .filter(pack -> !pack.filterBySuffix(ModelFiles.SCENARIO).isEmpty())
-                .map(pack -> Named.of(ShippedPacks.bundle(pack, LegalClock.china()).name(), pack));
+                .map(pack ->
+                        Named.of(ShippedPacks.bundle(pack, LegalClock.china()).name(), pack));
     }
 
     @ParameterizedTest
@@ -35,16 +37,24 @@ class ShippedScenariosValidationIT {
     void honestRecordsAreValid(ModelFiles pack, @TempDir Path directory) {
         List<String> violations = new ArrayList<>();
         try (OfflineWorkbench workbench = PackScenarioRunner.newWorkbench(pack, ratedService(pack))) {
-            ScenarioService.Report report = workbench.test(pack, Locale.ENGLISH, result ->
-                    ValidatingMember.findViolations(workbench.ledger(), directory).forEach(violation -> violations.add(result.file() + ", " + violation)));
+            ScenarioService.Report report = workbench.test(
+                    pack,
+                    Locale.ENGLISH,
+                    result -> ValidatingMember.findViolations(workbench.ledger(), directory)
+                            .forEach(violation -> violations.add(result.file() + ", " + violation)));
 
-            assertThat(report.results()).isNotEmpty().allSatisfy(result -> assertThat(result.failure()).as(result.file()).isEmpty());
+            assertThat(report.results())
+                    .isNotEmpty()
+                    .allSatisfy(result ->
+                            assertThat(result.failure()).as(result.file()).isEmpty());
         }
         assertThat(violations).isEmpty();
     }
 
     /** The scenarios of the ratings' follow-up rate a business registration. */
     private static ModelFiles[] ratedService(ModelFiles pack) {
-        return pack.equals(ShippedPacks.files("service-rating")) ? new ModelFiles[] {ShippedPacks.files(ShippedPacks.BUSINESS_REGISTRATION)} : new ModelFiles[0];
+        return pack.equals(ShippedPacks.files("service-rating"))
+                ? new ModelFiles[] {ShippedPacks.files(ShippedPacks.BUSINESS_REGISTRATION)}
+                : new ModelFiles[0];
     }
 }

@@ -28,6 +28,7 @@ public record MemberSignature(String node, Claims claims, String jws) {
     private static final String HEADER = "{\"alg\":\"ES256\",\"kid\":\"%s\",\"typ\":\"chancery-record+jwt\"}";
     private static final String PAYLOAD =
             "{\"aud\":\"%s\",\"content\":\"%s\",\"iss\":\"%s\",\"jti\":\"%s\",\"rows\":\"%s\",\"time\":\"%s\"}";
+    private static final Pattern COMPACT_FORM = Pattern.compile("[\\w-]{1,200}\\.[\\w-]{1,1000}\\.[\\w-]{86}");
     private static final Pattern HEADER_PATTERN = patternOf(HEADER);
     private static final Pattern PAYLOAD_PATTERN = patternOf(PAYLOAD);
 
@@ -69,10 +70,10 @@ public record MemberSignature(String node, Claims claims, String jws) {
 
     /** Reads a JWS without verifying it; empty if it is malformed. */
     public static Optional<MemberSignature> parse(String jws) {
-        String[] parts = jws.split("\\.", -1);
-        if (parts.length != 3) {
+        if (!COMPACT_FORM.matcher(jws).matches()) {
             return Optional.empty();
         }
+        String[] parts = jws.split("\\.");
         Matcher header = HEADER_PATTERN.matcher(new String(decode(parts[0]), StandardCharsets.UTF_8));
         Matcher payload = PAYLOAD_PATTERN.matcher(new String(decode(parts[1]), StandardCharsets.UTF_8));
         if (!header.matches() || !payload.matches()) {

@@ -78,6 +78,7 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
     private static final class Parser {
         private final List<String> lines;
         private final Set<String> used = new HashSet<>();
+        private final Set<String> earlierDepartments = new HashSet<>();
         private int next;
 
         Parser(String text) {
@@ -119,8 +120,16 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
             } while (isNext("node"));
             Set<String> departments = new HashSet<>();
             do {
-                departments.add(unique("department", read("department", NAME)));
+                String department = unique("department", read("department", NAME));
+                // A department may complete the tasks of every group whose name extends its own.
+                require(
+                        earlierDepartments.stream()
+                                .noneMatch(other ->
+                                        department.startsWith(other + "-") || other.startsWith(department + "-")),
+                        FormatError.BAD_POLICY_NAME);
+                departments.add(department);
             } while (isNext("department"));
+            earlierDepartments.addAll(departments);
             List<String> officers = new ArrayList<>();
             do {
                 String text = read("officer", "\\S+");

@@ -1,5 +1,6 @@
 package org.chancery.engine.conformance;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,8 @@ import org.chancery.engine.spi.conformance.ModuleChecker;
 final class CaseReplayer {
 
     private static final Set<String> PATH_EVENTS = Set.of("started", "passed", "completed", "cancelled");
+
+    private static final Set<String> ENDED_WITHOUT_OUTCOME = Set.of("COMPLETED", "TERMINATED", "WITHDRAWN");
 
     /** Transition types that do not move a case's tokens. */
     private static final Set<String> NON_FLOW_TRANSITIONS = Set.of(
@@ -207,7 +210,13 @@ final class CaseReplayer {
                     recordState.interventions.add(move);
                     recordState.cancellationCauses.add(move::cancels);
                 });
-            case "status" -> withdrawals.onStatus(step);
+            case "status" -> {
+                String status = String.valueOf(step.facts().get("status"));
+                if (!explainsStatus(status)) {
+                    recordState.unexplained.add("the status " + status);
+                }
+                withdrawals.onStatus(step);
+            }
             case "application-withdrawn" -> {
                 withdrawals.check(step);
                 recordState.withdrawn = true;
@@ -240,6 +249,24 @@ final class CaseReplayer {
                 }
             }
         }
+    }
+
+    /** Only a {@code notify} step gives a case its outcome. A case that ends without one gets a status that says so. */
+    private boolean explainsStatus(String status) {
+        if (state.ended) {
+            return !withdrawals.isDecided() && ENDED_WITHOUT_OUTCOME.contains(status);
+        }
+        return variables
+                .runningHandler()
+                .filter(handler -> handler.name().equals("notify")
+                        ? status.equals(handler.properties().get("status"))
+                        : status.equals("OPEN") && !withdrawals.isDecided())
+                .isPresent();
+    }
+
+    /** Returns what the current record has set without a reason. */
+    List<String> unexplained() {
+        return recordState.unexplained;
     }
 
     /** See {@link ModuleChecker.Event#participant}. */

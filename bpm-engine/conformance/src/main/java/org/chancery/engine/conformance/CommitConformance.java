@@ -61,7 +61,8 @@ public final class CommitConformance {
                 findings.stream()
                         .filter(CommitConformance::isObjection)
                         .findFirst()
-                        .map(found -> found.code() + ": " + formatter.format(found)),
+                        .map(found -> found.code() + ": " + formatter.format(found))
+                        .or(() -> conformance.unexplained().stream().findFirst().map("no step sets "::concat)),
                 conformance.completedUserTasks());
     }
 

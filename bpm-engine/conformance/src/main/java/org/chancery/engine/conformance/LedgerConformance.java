@@ -39,6 +39,9 @@ public final class LedgerConformance {
     /** The steps of the last record that complete a user task. */
     private final Set<Integer> completedUserTasks = new HashSet<>();
 
+    /** What the last record has set without a reason. */
+    private final List<String> unexplained = new ArrayList<>();
+
     private long next;
 
     /** Creates a checker that holds all cases in memory and trusts the log's timestamps. */
@@ -132,6 +135,7 @@ public final class LedgerConformance {
         });
         entry.disclose(disclosed);
         completedUserTasks.clear();
+        unexplained.clear();
         entry.steps().stream()
                 .filter(step -> disclosed.falseCommitments().containsKey(step.number())
                         && affected.containsKey(step.caseName()))
@@ -201,6 +205,7 @@ public final class LedgerConformance {
                 modules.add(step, ModuleChecker.CASE_ENDED, Optional.empty(), "", uncheckable);
             }
         }
+        affected.values().forEach(tracker -> unexplained.addAll(tracker.replay().unexplained()));
         found.addAll(modules.endRecord(entry.leaf()));
         affected.values().forEach(tracker -> found.addAll(tracker.endEntry()));
         return found;
@@ -266,6 +271,10 @@ public final class LedgerConformance {
     /** For a reader that never calls {@link #pollEnded}. */
     void forgetEnded() {
         ended.clear();
+    }
+
+    List<String> unexplained() {
+        return List.copyOf(unexplained);
     }
 
     Set<Integer> completedUserTasks() {

@@ -47,7 +47,13 @@ record ParsedEntry(
         return step.type().equals("deployed");
     }
 
+    /** Some events belong to the log as a whole, even if they name a case. Replaying that case must skip them too. */
     static boolean isCaseStep(RecordStep step) {
-        return !isDeployment(step) && !step.caseName().isEmpty();
+        return !step.caseName().isEmpty()
+                && !isDeployment(step)
+                && !MembershipChangeChecker.accepts(step)
+                && !AnchorChecker.accepts(step)
+                && !SubjectErasureChecker.accepts(step)
+                && !DeploymentTracker.isMigrationApproval(step);
     }
 }

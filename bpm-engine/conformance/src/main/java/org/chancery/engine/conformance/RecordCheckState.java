@@ -13,6 +13,9 @@ import org.chancery.engine.spi.conformance.CheckerFinding;
 /** The state collected from one record's transitions for a case, since a transaction is checked as a whole. */
 final class RecordCheckState {
 
+    /** The variables and statuses that no step explains. Only {@link CommitConformance} objects to them. */
+    final List<String> unexplained = new ArrayList<>();
+
     /**
      * A cancelled activity instance and the step that cancelled it.
      *

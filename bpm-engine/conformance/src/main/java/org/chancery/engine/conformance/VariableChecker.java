@@ -89,6 +89,11 @@ final class VariableChecker {
         due.removeIf(mapping -> mapping.activity().tag.equals(step.instance()));
     }
 
+    /** Returns the handler of the step that has started last in this record. */
+    Optional<ProcessNode.HandlerCall> runningHandler() {
+        return lastStarted.flatMap(activity -> activity.node.handlerCall());
+    }
+
     /** Returns the facts that a decision reads: those of the business rule task that has just started. */
     Optional<EvaluationFacts> factsAt(RecordStep step) {
         return lastStarted.filter(task -> task.node.id().equals(step.element())).map(ReplayedActivity::evaluationFacts);
@@ -216,6 +221,9 @@ final class VariableChecker {
         Optional<ReplayedActivity> task =
                 state.activity(step.instance()).or(() -> lastStarted); // a passed one has no tag
         Optional<ReplayScope> scope = named.or(() -> task.map(found -> found.scope));
+        if (scope.isEmpty() || !step.text("mapping").isEmpty() && recordState.interventions.isEmpty()) {
+            recordState.unexplained.add("the variables " + values.keySet());
+        }
         if (scope.isEmpty()) {
             return;
         }

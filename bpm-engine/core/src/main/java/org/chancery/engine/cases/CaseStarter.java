@@ -157,6 +157,8 @@ public final class CaseStarter {
         return new FormSubmission(
                 variablesOf(applicant, form, values),
                 Set.of("caseNumber"),
+                Optional.empty(),
+                Set.of(),
                 SubmittedPersonalData.ofStartForm(form, values, subjectsOf(applicant, definition, requestKey)));
     }
 

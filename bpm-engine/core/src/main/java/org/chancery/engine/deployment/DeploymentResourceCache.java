@@ -1,7 +1,5 @@
 package org.chancery.engine.deployment;
 
-import org.chancery.ledger.Sha256;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,6 +26,7 @@ import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.Sha256;
 import org.operaton.bpm.engine.RepositoryService;
 import org.operaton.bpm.engine.repository.DecisionDefinition;
 import org.operaton.bpm.engine.repository.Deployment;
@@ -141,7 +140,9 @@ public final class DeploymentResourceCache {
 
     /** Returns the hash by which records name a form: that of its file, without the sections that it includes. */
     public String formHash(String definitionId, String formKey) {
-        return Sha256.base64Url(findFormFile(repository.getProcessDefinition(definitionId).getDeploymentId(), formKey).orElseThrow());
+        return Sha256.base64Url(
+                findFormFile(repository.getProcessDefinition(definitionId).getDeploymentId(), formKey)
+                        .orElseThrow());
     }
 
     private Optional<String> findFormFile(String deploymentId, String formKey) {

@@ -1,6 +1,7 @@
 package org.chancery.engine.persistence;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -8,6 +9,12 @@ import java.util.Set;
  *
  * @param variables the values of the fields that are not personal, and any variables that come with the form
  * @param otherVariables the names of further variables that it may set, whose values the user has not chosen
+ * @param calledProcess the id of the process instance that gets the variables; empty for the case's own
+ * @param localVariables the names of those variables that a scope within the process holds
  */
 public record FormSubmission(
-        Map<String, Object> variables, Set<String> otherVariables, SubmittedPersonalData personal) {}
+        Map<String, Object> variables,
+        Set<String> otherVariables,
+        Optional<String> calledProcess,
+        Set<String> localVariables,
+        SubmittedPersonalData personal) {}

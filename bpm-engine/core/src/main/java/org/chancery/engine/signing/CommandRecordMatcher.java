@@ -31,7 +31,6 @@ import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.engine.task.DefaultUserTaskService;
-import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -50,18 +49,24 @@ public record CommandRecordMatcher(
 
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
 
-    /** The events that count as a user's own act, each with the start of the names of the commands that cause it. */
-    private static final Map<String, String> PERSONAL_ACTS = Map.of(
-            "application-withdrawn", "cases.withdraw",
-            "party-joined", "parties.join",
-            "sent-back", "standard-actions.send-back",
-            "request-opened", "standard-actions.ask-",
-            "message-posted", "standard-actions.",
-            "clock-extended", "sla.extend",
-            "erasure-requested", "erasures.request",
-            "erasure-confirmed", "erasures.confirm",
-            "deviation-proposed", "certifications.propose",
-            "deviation-recorded", "certifications.confirm");
+    /** The events whose validity depends on who has acted, each with a pattern for the commands that cause it. */
+    private static final Map<String, String> PERSONAL_ACTS = Map.ofEntries(
+            Map.entry("application-withdrawn", "cases.withdraw"),
+            Map.entry("filed-on-behalf", "cases.start-on-behalf"),
+            Map.entry("party-joined", "parties.join"),
+            Map.entry("sent-back", "standard-actions.send-back"),
+            Map.entry("request-opened", "standard-actions.ask-.*"),
+            Map.entry("request-closed", "standard-actions.(answer.*|withdraw-request)"),
+            Map.entry("message-posted", "standard-actions.send-message"),
+            Map.entry("clock-extended", "sla.extend"),
+            Map.entry("retried", "admin.retry"),
+            Map.entry("case-suspended", "admin.set-case-suspended"),
+            Map.entry("case-resumed", "admin.set-case-suspended"),
+            Map.entry("erasure-requested", "erasures.request"),
+            Map.entry("erasure-confirmed", "erasures.confirm"),
+            Map.entry("erasure-declined", "erasures.decline"),
+            Map.entry("deviation-proposed", "certifications.propose"),
+            Map.entry("deviation-recorded", "certifications.confirm"));
 
     /** The commands besides applications that open a case in their user's name, or record a step in a linked one. */
     private static final Set<String> OPENS_CASE = Set.of("appeals.lodge", "appeals.continue");
@@ -86,7 +91,10 @@ public record CommandRecordMatcher(
                 Duration.between(time, config.clock().instant()).abs().compareTo(MAX_CLOCK_SKEW) <= 0,
                 "its time is wrong");
         for (ParsedTransition event : record.transitions()) {
-            require(name.startsWith(PERSONAL_ACTS.getOrDefault(event.type(), "")), "it has the event " + event.type());
+            String causes = PERSONAL_ACTS.get(event.type());
+            require(
+                    causes == null || name.matches(causes) && record.id().equals(commandId),
+                    "it has the event " + event.type());
         }
         require(
                 record.decisions().size() == (name.equals("tasks.complete") ? 1 : 0),
@@ -142,6 +150,7 @@ public record CommandRecordMatcher(
                         && decision.text("instance")
                                 .equals(RecordDigests.activityTag(salt, expected.activityInstance())),
                 "it completes another task");
+        require(record.actor("key").equals(RecordDigests.personKey(salt, acting.personId())), "it names another user");
         require(decision.text("form").equals(expected.formHash()), "it names another form");
         new SubmissionMatcher(record, salt, keys, config.zone()).match(expected.submission());
     }
@@ -160,7 +169,17 @@ public record CommandRecordMatcher(
         if (command.method().getName().equals("startOnBehalf")) {
             user.requireCounter();
         }
-        require(applicant.agent().isPresent() != record.actor("agent").isEmpty(), "it names another applicant");
+        byte[] salt = (byte[]) saltRow.value("SALT_");
+        List<String> named = record.transitions().stream()
+                .filter(event -> event.members().has("for"))
+                .map(event -> event.text("for"))
+                .toList();
+        require(
+                (named.isEmpty() ? List.of(record.actor("key")) : named)
+                                .equals(List.of(RecordDigests.personKey(salt, applicant.personId())))
+                        && applicant.agent().isPresent()
+                                != record.actor("agent").isEmpty(),
+                "it names another applicant");
         require(record.part().cases().equals(List.of(saltRow.value("NUMBER_"))), "it is about another case");
         require(
                 record.transitions().stream()
@@ -171,7 +190,7 @@ public record CommandRecordMatcher(
                 "it applies for another service");
         FormSubmission expected =
                 starter.preview(user, applicant, service, formAt(command, last - 1), (String) arguments.get(last));
-        new SubmissionMatcher(record, (byte[]) saltRow.value("SALT_"), keys, config.zone()).match(expected);
+        new SubmissionMatcher(record, salt, keys, config.zone()).match(expected);
     }
 
     @SuppressWarnings("unchecked") // the command's signature says so

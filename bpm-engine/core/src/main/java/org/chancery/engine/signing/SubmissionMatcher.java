@@ -35,29 +35,31 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
         matchPersonalData(submission.personal(), committed);
     }
 
-    /** A form's variables precede the first step. The ledger's validator checks what follows. */
+    /** A form's variables precede the first step. After that, only a mapping may change them, which the validator checks. */
     private void matchVariables(FormSubmission submission, List<CommittedValue> committed) {
+        String scope = submission
+                .calledProcess()
+                .map(id -> RecordDigests.activityTag(salt, id))
+                .orElse("");
+        int firstStep = record.firstStep();
         Map<String, Object> recorded = new HashMap<>();
-        for (int number = 0; number < record.firstStep(); number++) {
+        for (int number = 0; number < record.transitions().size(); number++) {
             ParsedTransition event = record.transitions().get(number);
-            if (event.type().equals("variable") && !event.members().has("mapping")) {
+            if (!event.type().equals("variable")
+                    || !event.text("mapping").isEmpty()
+                    || !event.inherited("case").equals(RecordDigests.pseudonym(salt, caseNumber()))) {
+                continue;
+            }
+            Map<String, Object> values = readVariables(number, committed);
+            if (number < firstStep) {
                 require(
-                        event.inherited("case").equals(RecordDigests.pseudonym(salt, caseNumber())),
-                        "it sets variables of another case");
-                event.members()
-                        .path("facts")
-                        .propertyStream()
-                        .forEach(fact -> recorded.put(fact.getKey(), CaseValueCodec.decode(fact.getValue())));
-                for (CommittedValue value : committed) {
-                    if (value.transition() == number) {
-                        require(value.opened().isPresent(), "its rows lack the value of " + value.name());
-                        recorded.put(
-                                value.name(),
-                                StoredVariable.parse(
-                                                value.opened().orElseThrow().value())
-                                        .value());
-                    }
-                }
+                        event.text("instance").equals(scope)
+                                || submission.localVariables().containsAll(values.keySet()),
+                        "it stores the answers in another scope");
+                recorded.putAll(values);
+            } else {
+                values.keySet()
+                        .forEach(name -> require(!submission.variables().containsKey(name), "it overwrites " + name));
             }
         }
         recorded.keySet().removeAll(submission.otherVariables());
@@ -68,6 +70,28 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
                         CaseValues.areEqual(
                                 CaseValues.asVariable(value, zone), CaseValues.asVariable(recorded.get(name), zone)),
                         "it changes the value of " + name));
+    }
+
+    private Map<String, Object> readVariables(int transition, List<CommittedValue> committed) {
+        Map<String, Object> values = new HashMap<>();
+        record.transitions()
+                .get(transition)
+                .members()
+                .path("facts")
+                .propertyStream()
+                .forEach(fact -> values.put(fact.getKey(), CaseValueCodec.decode(fact.getValue())));
+        for (CommittedValue value : committed) {
+            if (value.transition() == transition) {
+                require(
+                        value.opened().isPresent() && !values.containsKey(value.name()),
+                        "it does not have one value of " + value.name());
+                values.put(
+                        value.name(),
+                        StoredVariable.parse(value.opened().orElseThrow().value())
+                                .value());
+            }
+        }
+        return values;
     }
 
     private void matchPersonalData(SubmittedPersonalData personal, List<CommittedValue> committed) {

@@ -50,6 +50,7 @@ import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /**
@@ -339,12 +340,21 @@ public final class DefaultUserTaskService implements UserTaskService {
                     .taskForms()
                     .get(task.getTaskDefinitionKey());
             return new Completion(
-                    task.getExecution().getActivityInstanceId(), models.files().formHash(task.getProcessDefinitionId(), key),
+                    task.getExecution().getActivityInstanceId(),
+                    models.files().formHash(task.getProcessDefinitionId(), key),
                     new FormSubmission(
                             variablesOf(form, values),
                             form.fields().stream()
                                     .filter(FormField::takesPersonal)
                                     .map(FormField::key)
+                                    .collect(Collectors.toSet()),
+                            Optional.of(task.getProcessInstanceId())
+                                    .filter(id -> !id.equals(task.getExecution().getRootProcessInstanceId())),
+                            Stream.iterate(
+                                            task.getExecution(),
+                                            scope -> !scope.isProcessInstanceExecution(),
+                                            ExecutionEntity::getParent)
+                                    .flatMap(scope -> scope.getVariableNamesLocal().stream())
                                     .collect(Collectors.toSet()),
                             personalEntries(connection, caseOf(connection, task).orElseThrow(), form, values)));
         });

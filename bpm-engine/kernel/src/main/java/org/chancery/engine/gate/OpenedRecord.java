@@ -8,10 +8,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.api.RecordId;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.record.ParsedRecord;
@@ -19,6 +21,9 @@ import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.RecordOpening;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * A record from an untrusted node, with its opening verified and its rows decoded. Malformed content makes a factory or
@@ -28,6 +33,16 @@ public final class OpenedRecord extends ParsedRecord {
 
     private static final Set<String> PATH_EVENTS = Set.of("started", "passed", "completed", "cancelled");
 
+    /** A signature does not cover a confidential leaf, so nothing else in it may change what the record means. */
+    private static final Set<String> CONFIDENTIAL_LEAF =
+            Set.of("commitment", "id", "kind", "node", "private", "published", "signature", "term", "time", "v");
+
+    /** With a duplicate name, the signer and the validator could read different records. */
+    private static final ObjectReader STRICT = JsonCodec.JSON
+            .reader()
+            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
     private final String leaf;
     private final RecordOpening opening;
     private final byte[] json;
@@ -36,7 +51,7 @@ public final class OpenedRecord extends ParsedRecord {
     private final List<ParsedTransition> events;
 
     private OpenedRecord(String leaf, RecordOpening opening, byte[] json, byte[] rows, PrivatePart part) {
-        super(0, json);
+        super(0, STRICT.readTree(json));
         this.leaf = leaf;
         this.opening = opening;
         this.json = json;
@@ -45,13 +60,20 @@ public final class OpenedRecord extends ParsedRecord {
         this.events = super.transitions();
     }
 
-    /** @param plain the decrypted private part; empty if there is none */
-    public static OpenedRecord of(byte[] publicPart, byte[] plain, GatedSchema schema) {
+    /**
+     * @param plain the decrypted private part; empty if there is none
+     * @param decoder decodes it, with {@link PrivatePart#decodeUntrusted} unless the record is already in the log
+     */
+    public static OpenedRecord of(byte[] publicPart, byte[] plain, Function<byte[], PrivatePart> decoder) {
         String leaf = new String(publicPart, StandardCharsets.UTF_8);
         RecordOpening opening = RecordOpening.read(new UUID(0, 0), plain);
         boolean confidential = RecordOpening.isConfidential(publicPart);
         if (confidential ? !opening.isComplete() : RecordOpening.lengthIn(plain) > 0) {
             throw new IllegalArgumentException("a record has a complete opening exactly if it is confidential");
+        }
+        if (confidential
+                && !CONFIDENTIAL_LEAF.containsAll(STRICT.readTree(publicPart).propertyNames())) {
+            throw new IllegalArgumentException("the leaf has a member that belongs in its opening");
         }
         byte[] json = confidential
                 ? opening.verify(leaf)
@@ -60,7 +82,7 @@ public final class OpenedRecord extends ParsedRecord {
                 : publicPart;
         PrivatePart part = plain.length == 0
                 ? new PrivatePart(List.of(), Optional.empty(), new byte[0], new byte[0], List.of())
-                : PrivatePart.decode(plain, schema);
+                : decoder.apply(plain);
         return new OpenedRecord(
                 leaf, opening, json, Arrays.copyOfRange(plain, RecordOpening.lengthIn(plain), plain.length), part);
     }
@@ -72,7 +94,7 @@ public final class OpenedRecord extends ParsedRecord {
         return of(
                 Arrays.copyOfRange(encoded, Integer.BYTES, end),
                 Arrays.copyOfRange(encoded, end, encoded.length),
-                schema);
+                plain -> PrivatePart.decodeUntrusted(plain, schema));
     }
 
     public UUID id() {
@@ -111,6 +133,11 @@ public final class OpenedRecord extends ParsedRecord {
     /** Returns what a member must sign for this record. */
     public MemberSignature.Claims claims(String log, String member) {
         return new UnsignedRecord(id(), header().path("time").asString(""), leaf, opening, rows).claims(log, member);
+    }
+
+    /** Returns whether the record has an event of this type. */
+    public boolean has(String type) {
+        return events.stream().anyMatch(event -> event.type().equals(type));
     }
 
     /** Returns the transaction's changes to one table, in order. */

@@ -48,6 +48,9 @@ public record PrivatePart(
 
     static final int HEADER = 1 + GatedSchema.FINGERPRINT_LENGTH + Long.BYTES;
 
+    /** Limits both the decompressed bytes and the objects that are made of them. */
+    private static final long MAX_UNTRUSTED_BYTES = 32L << 20;
+
     public PrivatePart {
         cases = List.copyOf(cases);
     }
@@ -108,15 +111,20 @@ public record PrivatePart(
      * @throws IllegalArgumentException if the bytes are not a private part, or were written under another schema
      */
     public static PrivatePart decode(byte[] plain, GatedSchema schema) {
-        return decode(plain, schema, true);
+        return decode(plain, schema, true, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #decode}, but also refuses a part that would take more than about 100 MB of memory. */
+    public static PrivatePart decodeUntrusted(byte[] plain, GatedSchema schema) {
+        return decode(plain, schema, true, MAX_UNTRUSTED_BYTES);
     }
 
     /** Like {@link #decode}, but faster, because it leaves the {@link #history} empty. */
     public static PrivatePart decodeWithoutHistory(byte[] plain, GatedSchema schema) {
-        return decode(plain, schema, false);
+        return decode(plain, schema, false, Long.MAX_VALUE);
     }
 
-    private static PrivatePart decode(byte[] plain, GatedSchema schema, boolean withHistory) {
+    private static PrivatePart decode(byte[] plain, GatedSchema schema, boolean withHistory, long maxBytes) {
         int start = RecordOpening.lengthIn(plain);
         if (plain.length - start < HEADER) {
             throw new IllegalArgumentException("a private part must have at least " + HEADER + " bytes");
@@ -128,8 +136,9 @@ public record PrivatePart(
         schema.requireModule(SchemaModules.CORE, fingerprint);
         RowImageReader reader = new RowImageReader(
                 ByteBuffer.wrap(PrivatePartCompression.decompress(
-                        format, Arrays.copyOfRange(plain, start + HEADER, plain.length))),
-                in.getLong());
+                        format, Arrays.copyOfRange(plain, start + HEADER, plain.length), maxBytes)),
+                in.getLong(),
+                maxBytes);
         try {
             return read(reader, schema, withHistory);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {

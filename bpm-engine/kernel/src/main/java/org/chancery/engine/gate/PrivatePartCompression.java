@@ -63,11 +63,15 @@ final class PrivatePartCompression {
 
     /** @throws IllegalArgumentException if the bytes are not of this format */
     static byte[] decompress(byte format, byte[] compressed) {
+        return decompress(format, compressed, MAX_UNCOMPRESSED_BYTES);
+    }
+
+    static byte[] decompress(byte format, byte[] compressed, long maxBytes) {
         if (format != FORMAT) {
             throw new IllegalArgumentException("private parts of format " + format + " are not supported");
         }
         long size = Zstd.getFrameContentSize(compressed, 0, compressed.length, true);
-        if (size < 0 || size > MAX_UNCOMPRESSED_BYTES) {
+        if (size < 0 || size > Math.min(maxBytes, MAX_UNCOMPRESSED_BYTES)) {
             throw new IllegalArgumentException("not a Zstandard frame of a private part");
         }
         try (ZstdDecompressCtx decompressor = new ZstdDecompressCtx()) {

@@ -14,13 +14,23 @@ public final class RowImageReader {
     /** Limits recursion on consecutive ids at the end of a string. {@link RowImageWriter} stays well below it. */
     private static final int MAX_IDS = 500;
 
+    private static final int OBJECT_BYTES = 16;
+
     private final ByteBuffer in;
     private final List<String> seen = new ArrayList<>();
     private final Map<String, String> lastByColumn = new HashMap<>();
     private final UuidDeltaCodec ids;
     private final long baseMicros;
 
+    private long bytesLeft;
+
     public RowImageReader(ByteBuffer in, long baseMicros) {
+        this(in, baseMicros, Long.MAX_VALUE);
+    }
+
+    /** @param maxBytes roughly limits the memory for rows and strings, which back-references can make far exceed the input */
+    public RowImageReader(ByteBuffer in, long baseMicros, long maxBytes) {
+        this.bytesLeft = maxBytes;
         this.in = in;
         this.baseMicros = baseMicros;
         this.ids = new UuidDeltaCodec(baseMicros);
@@ -59,6 +69,7 @@ public final class RowImageReader {
         long tag = readVarint();
         TableDefinition table = schema.table(new TableId(module, toSize(tag / 3)));
         RowImage.Change change = RowImage.Change.values()[(int) (tag % 3)];
+        allocate(OBJECT_BYTES * (4L + table.columns().size()));
         Object[] key = new Object[table.key().size()];
         for (int i = 0; i < key.length; i++) {
             key[i] = readValue(table.columns().get(table.key().get(i)));
@@ -140,6 +151,7 @@ public final class RowImageReader {
         if (depth > MAX_IDS) {
             throw new IllegalArgumentException("a string contains more than " + MAX_IDS + " ids");
         }
+        allocate(OBJECT_BYTES);
         long tag = readVarint();
         if (tag == RowImageWriter.NULL) {
             return null;
@@ -148,6 +160,7 @@ public final class RowImageReader {
             int index = remember("");
             String prefix = tag == RowImageWriter.ID ? "" : readString(depth + 1);
             seen.set(index, prefix + ids.read(this));
+            allocate(seen.get(index).length());
             return seen.get(index);
         }
         if (tag < RowImageWriter.TEXTS) {
@@ -179,6 +192,13 @@ public final class RowImageReader {
         byte[] bytes = new byte[(int) length];
         in.get(bytes);
         return bytes;
+    }
+
+    private void allocate(long bytes) {
+        bytesLeft -= bytes;
+        if (bytesLeft < 0) {
+            throw new IllegalArgumentException("the rows are too large");
+        }
     }
 
     private int remember(String text) {

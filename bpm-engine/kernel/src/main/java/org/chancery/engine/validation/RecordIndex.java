@@ -92,8 +92,7 @@ final class RecordIndex {
 
     private boolean makesActorParticipant(OpenedRecord record) {
         return record.header().has("actor")
-                && (record.transitions().stream().anyMatch(event -> event.type().equals("party-joined"))
-                        || !newCases(record).isEmpty());
+                && (record.has("party-joined") || !newCases(record).isEmpty());
     }
 
     private List<String> newCases(OpenedRecord record) {

@@ -8,12 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.engine.api.value.StoredVariable;
 import org.chancery.engine.conformance.CommitConformance;
 import org.chancery.engine.conformance.DisclosedValues;
 import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.spi.record.ParsedTransition;
@@ -111,16 +113,16 @@ public final class RecordValidator implements EntryValidator {
 
     private OpenedRecord readAccepted(long leaf) {
         try {
-            return open(leaves.apply(leaf).orElseThrow());
+            return open(leaves.apply(leaf).orElseThrow(), plain -> PrivatePart.decode(plain, schema));
         } catch (RuntimeException e) {
             throw state.fail(e);
         }
     }
 
-    private OpenedRecord open(Leaf leaf) {
+    private OpenedRecord open(Leaf leaf, Function<byte[], PrivatePart> decoder) {
         byte[] plain =
                 leaf.privatePart().length == 0 ? leaf.privatePart() : cipher.decrypt(leaf.id(), leaf.privatePart());
-        return OpenedRecord.of(leaf.publicPart(), plain, schema);
+        return OpenedRecord.of(leaf.publicPart(), plain, decoder);
     }
 
     @Override
@@ -159,7 +161,7 @@ public final class RecordValidator implements EntryValidator {
 
     private DisclosedRecord checkRules(Leaf candidate, MemberRoster roster) throws InvalidRecordException {
         try {
-            OpenedRecord record = open(candidate);
+            OpenedRecord record = open(candidate, plain -> PrivatePart.decodeUntrusted(plain, schema));
             new RecordRules(index, roster).check(candidate, record);
             List<CommittedValue> values = record.committedValues(index.firstSalt(record));
             for (CommittedValue value : values) {

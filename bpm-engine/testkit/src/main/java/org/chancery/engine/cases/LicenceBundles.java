@@ -12,10 +12,13 @@ public final class LicenceBundles {
 
     private static final ServiceBundle PLAIN = bundle(LicenceModels.BPMN);
     private static final ServiceBundle WITH_PERSONS = withPersons(LicenceModels.BPMN);
-    private static final ServiceBundle WITHOUT_HANDLER = bundle(LicenceModels.BPMN.replace(
-            "<serviceTask id=\"promise\" name=\"Promise\" camunda:delegateExpression=\"${promise}\"/>",
-            "<intermediateThrowEvent id=\"promise\"/>"),
-            LicenceModels.REGISTER.replace("{\"type\":\"number\"", "{\"type\":\"group\",\"properties\":{\"include\":\"tax\"}},{\"type\":\"number\""));
+    private static final ServiceBundle WITHOUT_HANDLER = bundle(
+            LicenceModels.BPMN.replace(
+                    "<serviceTask id=\"promise\" name=\"Promise\" camunda:delegateExpression=\"${promise}\"/>",
+                    "<intermediateThrowEvent id=\"promise\"/>"),
+            LicenceModels.REGISTER.replace(
+                    "{\"type\":\"number\"",
+                    "{\"type\":\"group\",\"properties\":{\"include\":\"tax\"}},{\"type\":\"number\""));
     private static final Map<String, FieldValidator> CHECKS = Map.of("citizen-id", value -> Optional.empty());
 
     private LicenceBundles() {}

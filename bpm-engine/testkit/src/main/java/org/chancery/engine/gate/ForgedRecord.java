@@ -116,9 +116,13 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
     }
 
     public ForgedRecord withRow(RowImage row) {
+        return withRows(List.of(row));
+    }
+
+    public ForgedRecord withRows(List<RowImage> added) {
         PrivatePart old = part();
         List<RowImage> images =
-                Stream.concat(old.images().stream(), Stream.of(row)).toList();
+                Stream.concat(old.images().stream(), added.stream()).toList();
         return with(new PrivatePart(
                 old.cases(),
                 old.actor(),

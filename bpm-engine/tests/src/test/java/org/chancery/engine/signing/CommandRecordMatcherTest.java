@@ -1,6 +1,7 @@
 package org.chancery.engine.signing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
 import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
@@ -19,6 +20,8 @@ import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.gate.ForgedRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lying leader asks an organisation to sign a record that is valid, but is not what its user has asked for (I14). */
 class CommandRecordMatcherTest {
@@ -138,7 +141,7 @@ class CommandRecordMatcherTest {
         assertRefused(
                 asked,
                 recordOf(command("cases.start", TestActors.OTHER_APPLICANT, "licence", form, "second")),
-                "value of applicant");
+                "another applicant");
         assertThat(engine.components()
                         .recordMatcher()
                         .findMismatch(UUID.randomUUID(), asked, recordOf(asked).opened()))
@@ -161,5 +164,42 @@ class CommandRecordMatcherTest {
                 recordOf(command("cases.withdraw", FOUNDER, number))
                         .replace("\\{\"actor\":\\{", "{\"actor\":{\"agent\":\"x\","),
                 "mandate");
+    }
+
+    @Test
+    void leaderCannotOverwriteOrMisplaceAnAnswer() {
+        ServiceCall asked = decide(ASK_FOR_MORE);
+        ForgedRecord honest = recordOf(asked);
+
+        assertRefused(
+                asked,
+                honest.withEvent("{\"facts\":{\"verdict\":\"grant\"},\"type\":\"variable\"}"),
+                "overwrites verdict");
+        assertRefused(asked, honest.replace("\"type\":\"variable\"", "\"instance\":\"other\",$0"), "another scope");
+    }
+
+    @Test
+    void leaderCannotAddAnApprovalOrAnApplicant() {
+        ServiceCall claim = command("tasks.claim", AMR_LI, task);
+        ServiceCall application = apply(LicenceModels.application());
+
+        assertRefused(
+                claim,
+                recordOf(claim).withEvent("{\"result\":\"APPROVED\",\"type\":\"request-closed\"}"),
+                "request-closed");
+        assertRefused(
+                application,
+                recordOf(application).withEvent("{\"for\":\"x\",\"type\":\"filed-on-behalf\"}"),
+                "filed-on-behalf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"\"transitions\":[]", "\"transitionsDeflated\":\"eJyLjgUAARUAuQ\"", "\"actor\":{\"org\":\"amr\"}"
+            })
+    void unsignedLeafCannotHideWhatTheOpeningSays(String member) {
+        ForgedRecord disguised = recordOf(decide(ASK_FOR_MORE)).replaceInLeaf("}$", "," + member + "}");
+
+        assertThatThrownBy(disguised::opened).hasMessageContaining("belongs in its opening");
     }
 }

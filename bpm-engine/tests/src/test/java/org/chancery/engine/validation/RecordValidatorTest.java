@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.cases.LicenceBundles;
@@ -21,6 +22,7 @@ import org.chancery.engine.fixtures.ValidatingMember;
 import org.chancery.engine.gate.ForgedRecord;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.Violation;
 import org.chancery.ledger.Violation.Rule;
 import org.junit.jupiter.api.AfterEach;
@@ -320,5 +322,66 @@ class RecordValidatorTest {
                 Rule.EVENTS,
                 "not-begun");
         assertCaseStillCompletes();
+    }
+
+    /** Returns a record of the case with no actor and only this event. */
+    private LedgerEntry unsignedEvent(String json) {
+        return decision.replace("\"actor\":\\{[^}]*},", "")
+                .replace(".*\"type\":.*\n", "")
+                .withPerson(Optional.empty())
+                .withId(UUID.randomUUID())
+                .withEvent(json)
+                .entry();
+    }
+
+    @Test
+    void onlyTheModelGivesACaseItsOutcome() {
+        String granted = "{\"facts\":{\"status\":\"GRANTED\"},\"type\":\"status\"}";
+
+        assertRejected(unsignedEvent(granted), Rule.EVENTS, "no step sets the status GRANTED");
+        assertRejected(
+                member.sign(decision.withEvent(granted), "market"), Rule.EVENTS, "no step sets the status GRANTED");
+    }
+
+    @Test
+    void inventedMappingCannotOverwriteAnAnswer() {
+        String mapped =
+                "$0AAAAAAAAAAAAAAAAAAAAAA {\"facts\":{\"score\":9},\"mapping\":\"output\",\"type\":\"variable\"}\n";
+
+        assertRejected(
+                member.sign(decision.replace(".*\"type\":\"variable\"}\n", mapped), "market"),
+                Rule.EVENTS,
+                "no step sets the variables [score]");
+    }
+
+    @Test
+    void eventOfTheWholeLogThatNamesACaseDoesNotSplitRestartedMembersFromOthers() {
+        assertThat(member.validate(unsignedEvent("{\"type\":\"nodes-declined\"}")))
+                .isEmpty();
+        member.restart();
+
+        assertThat(member.validate(member.sign(decision, "market"))).isEmpty();
+    }
+
+    @Test
+    void honestLeaderNoticesWhatASignerHasSlippedIntoItsRecord() {
+        String jws = signedByMarket(decision).opened().signature().orElseThrow().jws();
+
+        assertThat(MemberSignature.parse(jws + "\",\"key\":\"x")).isEmpty();
+        assertThat(member.precheck(member.sign(decision.replace("\\{\"actor\":\\{", "$0\"key\":\"x\","), "market")))
+                .map(Violation::rule)
+                .contains(Rule.FORMAT);
+    }
+
+    @Test
+    void rowsThatWouldExhaustTheMemoryAreRefused() {
+        String prefix = "x".repeat(1 << 20);
+        RowImage task = decision.opened().images("ACT_RU_TASK").findFirst().orElseThrow();
+        List<RowImage> rows = Stream.generate(
+                        () -> RowImage.delete(task.table(), new Object[] {prefix + UUID.randomUUID()}))
+                .limit(40)
+                .toList();
+
+        assertRejected(member.sign(decision.withRows(rows), "market"), Rule.FORMAT, "cannot be read");
     }
 }

@@ -1,7 +1,5 @@
 package org.chancery.engine.workbench;
 
-import org.chancery.ledger.Ledger;
-
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +17,7 @@ import org.chancery.engine.api.workbench.ModelCheckService;
 import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.engine.scenario.WitnessedScenarioRunner;
+import org.chancery.ledger.Ledger;
 
 /** Checks and tests a service's files without a node, in an in-memory engine. Not thread-safe. */
 public final class OfflineWorkbench implements AutoCloseable {

@@ -3,6 +3,7 @@ package org.chancery.ledger.raft.consortium;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -86,10 +87,12 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
 
     /**
      * Returns the leaders of the latest invalid entries, but no more than the roster tolerates. If more are blamed, some
-     * are honest, and excluding them all could leave no leader.
+     * are honest, and excluding them all could leave no leader. A violation of the rules on events counts last, because
+     * an earlier leader's lie can make an honest one commit it.
      */
     public Set<String> excludedLeaders() {
         return rejected.entries().stream()
+                .sorted(Comparator.comparing(entry -> entry.violation().rule() == Rule.EVENTS))
                 .flatMap(entry -> entry.leader().stream())
                 .filter(voter ->
                         roster.flatMap(known -> known.findByNode(voter)).isPresent())

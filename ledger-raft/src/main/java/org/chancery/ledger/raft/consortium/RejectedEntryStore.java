@@ -80,12 +80,21 @@ final class RejectedEntryStore {
         List<RejectedEntry> all = new ArrayList<>(entries);
         all.removeIf(known -> known.evidence().equals(file));
         all.addFirst(entry);
-        while (all.size() > MAX_FILES) {
-            DataFiles.deleteIfExists(all.removeLast().evidence());
+        if (all.size() > MAX_FILES) {
+            // The oldest that has a newer one like it, so that a flood cannot erase an exclusion.
+            RejectedEntry surplus = all.reversed().stream()
+                    .filter(old -> all.subList(0, all.indexOf(old)).stream()
+                            .anyMatch(newer -> newer.leader().equals(old.leader())
+                                    && newer.violation().rule()
+                                            == old.violation().rule()))
+                    .findFirst()
+                    .orElse(all.getLast());
+            all.remove(surplus);
+            DataFiles.deleteIfExists(surplus.evidence());
         }
         entries = List.copyOf(all);
         LOG.error(
-                "Rejected an invalid record from {}: {}. Nothing was changed. The evidence is in {} (docs/how-to/share-a-ledger.md)",
+                "Rejected an invalid record from {} ({}). Nothing was changed. The evidence is in {} (docs/how-to/share-a-ledger.md)",
                 leader.orElse("this node or an earlier leader"),
                 violation,
                 file);

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Consortium;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
@@ -19,6 +20,7 @@ import org.chancery.ledger.RejectedEntry;
 import org.chancery.ledger.raft.consortium.ConsortiumFilter;
 import org.chancery.ledger.raft.consortium.RosterFile;
 import org.chancery.ledger.raft.consortium.RosterRecord;
+import org.chancery.ledger.raft.membership.MemberKey;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.ledger.verify.SignedRoster;
 import org.slf4j.Logger;
@@ -38,6 +40,9 @@ final class DefaultConsortium implements Consortium {
     /** Keeps a roster from overtaking an entry that was prechecked under the one before. */
     private final ReadWriteLock rosterLock = new ReentrantReadWriteLock();
 
+    /** Answers while the voter is stopped, so that a command fails as it would without a consortium. */
+    private volatile Optional<MemberRoster> lastRoster = Optional.empty();
+
     private volatile String lastProblem = "";
 
     DefaultConsortium(VoterSlot slot, LocalVoterGroup group) {
@@ -51,7 +56,8 @@ final class DefaultConsortium implements Consortium {
 
     @Override
     public Optional<MemberRoster> roster() {
-        return filter().roster();
+        slot.running().ifPresent(voter -> lastRoster = voter.consortium().roster());
+        return lastRoster;
     }
 
     @Override
@@ -66,12 +72,12 @@ final class DefaultConsortium implements Consortium {
 
     @Override
     public List<RejectedEntry> rejectedEntries() {
-        return filter().rejectedEntries();
+        return slot.running().map(voter -> voter.consortium().rejectedEntries()).orElse(List.of());
     }
 
     @Override
     public Set<String> excludedLeaders() {
-        return filter().excludedLeaders();
+        return slot.running().map(voter -> voter.consortium().excludedLeaders()).orElse(Set.of());
     }
 
     /** Runs an append, unless one of its entries fails the precheck. */
@@ -102,6 +108,21 @@ final class DefaultConsortium implements Consortium {
                                         RosterRecord.create(signed, slot.id(), term.get(), clock.instant()),
                                         term.get(),
                                         ledger));
+            }
+        } catch (LedgerException e) {
+            report(e.getMessage());
+        }
+    }
+
+    /** Gives up the lead while the roster lacks this node's key, because it could not sign for its organisation. */
+    void leaveLeadIfUnlisted(MainLedger ledger) {
+        String key = MemberKey.rosterKey(group.memberKey(slot.id()).certificate());
+        try {
+            if (roster().filter(inForce -> inForce.members().stream()
+                            .noneMatch(member -> key.equals(member.nodeKeys().get(slot.id()))))
+                    .isPresent()) {
+                report("The roster does not list this node's key. Change it (docs/how-to/share-a-ledger.md)");
+                ledger.writableTerm().flatMap(_ -> ledger.messaging()).ifPresent(ClusterMessaging::transferLeadership);
             }
         } catch (LedgerException e) {
             report(e.getMessage());

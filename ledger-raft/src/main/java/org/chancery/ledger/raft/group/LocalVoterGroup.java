@@ -166,7 +166,7 @@ public final class LocalVoterGroup implements AutoCloseable {
             group.diskMonitors.values().forEach(DiskSpaceMonitor::start);
             MainLedger main = group.ledgers.get(group.first().id());
             group.rosterRecorder.scheduleWithFixedDelay(
-                    () -> main.recordNewRoster(config, clock), 1, 1, TimeUnit.SECONDS);
+                    () -> main.reconcileRoster(config, clock), 1, 1, TimeUnit.SECONDS);
             return group;
         } catch (RuntimeException e) {
             try {

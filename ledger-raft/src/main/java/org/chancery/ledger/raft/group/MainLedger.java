@@ -39,8 +39,9 @@ final class MainLedger extends VoterLedger {
         return Optional.of(consortium);
     }
 
-    /** See {@link DefaultConsortium#recordNewRoster}. */
-    void recordNewRoster(LedgerNodeConfig config, Clock clock) {
+    /** Records a new roster, and checks that this node is on the one in force. Call it periodically. */
+    void reconcileRoster(LedgerNodeConfig config, Clock clock) {
         consortium.recordNewRoster(config, this, clock);
+        consortium.leaveLeadIfUnlisted(this);
     }
 }

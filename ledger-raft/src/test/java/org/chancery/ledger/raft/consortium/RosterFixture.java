@@ -1,11 +1,11 @@
 package org.chancery.ledger.raft.consortium;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
-import org.chancery.ledger.raft.membership.MemberKey;
-import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
+import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
+import org.chancery.ledger.raft.membership.MemberKey;
 import org.chancery.ledger.verify.SignedRoster;
 
 /** Writes and signs rosters of organisations {@code org-1} …, each with one node and two officers. */
@@ -22,7 +22,8 @@ record RosterFixture(Path directory) {
     }
 
     String text(int number, int members) {
-        StringBuilder text = new StringBuilder("chancery-members v1\nlog %s\nnumber %s\nrules 1\n".formatted(LOG, number));
+        StringBuilder text =
+                new StringBuilder("chancery-members v1\nlog %s\nnumber %s\nrules 1\n".formatted(LOG, number));
         for (int member = 1; member <= members; member++) {
             text.append("""
                     member org-%s
@@ -31,8 +32,11 @@ record RosterFixture(Path directory) {
                     department dept-%1$s
                     officer %s
                     officer %s
-                    """.formatted(member, MemberKey.rosterKey(key(member).certificate()),
-                            LogKeyAdmin.loadOrCreateOfficerKey(officer(member + "a")), LogKeyAdmin.loadOrCreateOfficerKey(officer(member + "b"))));
+                    """.formatted(
+                            member,
+                            MemberKey.rosterKey(key(member).certificate()),
+                            LogKeyAdmin.loadOrCreateOfficerKey(officer(member + "a")),
+                            LogKeyAdmin.loadOrCreateOfficerKey(officer(member + "b"))));
         }
         return text.toString();
     }

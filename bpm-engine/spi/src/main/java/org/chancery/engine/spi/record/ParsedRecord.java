@@ -44,8 +44,12 @@ public class ParsedRecord {
 
     /** @param record a public or opened record in UTF-8 */
     public ParsedRecord(long index, byte[] record) {
+        this(index, JsonCodec.parseRecord(index, record));
+    }
+
+    protected ParsedRecord(long index, JsonNode record) {
         this.index = index;
-        this.header = JsonCodec.parseRecord(index, record);
+        this.header = record;
     }
 
     /** Returns the whole record, for its top-level members. */
