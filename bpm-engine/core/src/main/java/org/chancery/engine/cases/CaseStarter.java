@@ -162,6 +162,14 @@ public final class CaseStarter {
                 SubmittedPersonalData.ofStartForm(form, values, subjectsOf(applicant, definition, requestKey)));
     }
 
+    /** Returns whether people apply for the service, as opposed to one whose cases the office opens. */
+    public boolean hasStartForm(String service) {
+        return models.files()
+                .process(models.requireLatestActive(service).getId())
+                .startForm()
+                .isPresent();
+    }
+
     private CaseSubjectIds subjectsOf(Actor applicant, ProcessDefinition definition, IdempotencyKey requestKey) {
         return CaseSubjectIds.of(newEntity(applicant, definition, "", "", requestKey.hash(), ""));
     }

@@ -105,7 +105,9 @@ public record CommandRecordMatcher(
             matchApplication(command, record, newCases.getFirst());
             return;
         }
-        require(newCases.isEmpty() || OPENS_CASE.contains(name), "it opens a case");
+        require(
+                OPENS_CASE.contains(name) || newCases.stream().noneMatch(salt -> isApplication(record, salt)),
+                "it opens a case");
         Optional<CaseEntity> file = transactions.run(connection -> findCase(connection, command));
         Actor user = command.actor().orElseThrow();
         Actor acting = file.map(found -> transactions.run(connection -> mandates.resolve(connection, user, found)))
@@ -117,12 +119,25 @@ public record CommandRecordMatcher(
                 file.isEmpty()
                         || record.part().cases().isEmpty()
                         || OPENS_CASE.contains(name)
+                        || newCases.stream()
+                                .anyMatch(salt -> record.part().cases().equals(List.of(salt.value("NUMBER_"))))
                         || record.part().cases().getFirst().equals(file.get().number()),
                 "it is about another case");
         if (name.equals("tasks.complete")) {
             require(file.isPresent(), "this node does not know the task");
             matchDecision(command, acting, file.get(), record);
         }
+    }
+
+    /** Any command may open a case for which nobody applies, such as the follow-up of a rating. */
+    private boolean isApplication(OpenedRecord record, RowImage saltRow) {
+        String pseudonym = RecordDigests.pseudonym((byte[]) saltRow.value("SALT_"), (String) saltRow.value("NUMBER_"));
+        return record.transitions().stream()
+                .filter(event -> event.inherited("case").equals(pseudonym)
+                        && event.type().matches("started|passed"))
+                .findFirst()
+                .map(start -> starter.hasStartForm(start.inherited("process")))
+                .orElse(true);
     }
 
     private static Optional<CaseEntity> findCase(Connection connection, ServiceCall command) {
@@ -183,7 +198,7 @@ public record CommandRecordMatcher(
         require(record.part().cases().equals(List.of(saltRow.value("NUMBER_"))), "it is about another case");
         require(
                 record.transitions().stream()
-                        .filter(event -> event.type().equals("started"))
+                        .filter(event -> event.type().matches("started|passed"))
                         .findFirst()
                         .filter(start -> start.inherited("process").equals(service))
                         .isPresent(),

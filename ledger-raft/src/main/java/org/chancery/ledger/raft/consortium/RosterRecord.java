@@ -46,9 +46,9 @@ public final class RosterRecord {
                 .array();
         String text =
                 signed.render().replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-        String record = """
-                {"id":"%s","kind":"roster","node":%s,"term":%s,"time":"%s",\
-                "transitions":[{"text":"%s","type":"roster-changed"}],"v":4}""".formatted(
+        String record = ("{\"id\":\"%s\",\"kind\":\"roster\",\"node\":%s,\"term\":%s,\"time\":\"%s\","
+                        + "\"transitions\":[{\"text\":\"%s\",\"type\":\"roster-changed\"}],\"v\":4}")
+                .formatted(
                         Base64.getUrlEncoder().withoutPadding().encodeToString(idBytes),
                         StrictJson.quote(node),
                         term,

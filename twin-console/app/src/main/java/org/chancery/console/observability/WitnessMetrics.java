@@ -38,14 +38,11 @@ class WitnessMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        ledger.consortium()
-                .ifPresent(consortium -> Gauge.builder(
-                                "chancery.rejected.records",
-                                consortium,
-                                own -> own.rejectedEntries().size())
-                        .description("Invalid records of which this node holds the evidence")
-                        .strongReference(true)
-                        .register(registry));
+        Gauge.builder("chancery.rejected.records", this, WitnessMetrics::rejectedRecords)
+                .description("Invalid records of which this node holds the evidence")
+                .tags(shard)
+                .strongReference(true)
+                .register(registry);
         for (WitnessStatus witness : ledger.witnesses().status()) {
             String name = witness.name();
             lagGauges("chancery.cosign.lag", "not yet cosigned by this witness", name, this::cosignedSize, registry);
@@ -86,6 +83,12 @@ class WitnessMetrics implements MeterBinder {
                 .tags(shard)
                 .strongReference(true)
                 .register(registry);
+    }
+
+    private int rejectedRecords() {
+        return ledger.consortium()
+                .map(consortium -> consortium.rejectedEntries().size())
+                .orElse(0);
     }
 
     private long size() {
