@@ -88,6 +88,7 @@ class ApiExceptionHandler {
             case LedgerException.DamagedStore e -> damaged(locale);
             case LedgerException.Unreadable e -> damaged(locale);
             case LedgerException.TooLarge e -> damaged(locale);
+            case LedgerException.Invalid e -> damaged(locale);
         };
     }
 
