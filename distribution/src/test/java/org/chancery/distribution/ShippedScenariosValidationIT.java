@@ -1,4 +1,5 @@
 package org.chancery.distribution;
+import java.util.Set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,9 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A member of a consortium rejects no record of any shipped scenario (I14). */
+/** A member rejects no record of any shipped scenario, even if nearly every service and department has its own organisation (I14). */
 @Tag(Suite.FAULTS)
 class ShippedScenariosValidationIT {
+    /**
+     * The services that the how-to leaves with the portal. Also two departments in whose name the scenarios' citizen applies,
+     * which no real account could.
+     */
+    private static final Set<String> WITH_PORTAL = Set.of("service:identity-proofing", "service:chain-governance", "service:appeal", "service:evl", "staff", "court");
+
 
     static Stream<Named<ModelFiles>> packs() {
         return ShippedPacks.available().stream()
@@ -40,7 +47,7 @@ class ShippedScenariosValidationIT {
             ScenarioService.Report report = workbench.test(
                     pack,
                     Locale.ENGLISH,
-                    result -> ValidatingMember.findViolations(workbench.ledger(), directory)
+                    result -> ValidatingMember.findViolations(workbench.ledger(), directory, WITH_PORTAL)
                             .forEach(violation -> violations.add(result.file() + ", " + violation)));
 
             assertThat(report.results())

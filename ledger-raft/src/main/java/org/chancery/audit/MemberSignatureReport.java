@@ -35,7 +35,7 @@ record MemberSignatureReport(String line, boolean refuted) {
         List<MemberSignatureReport> reports = new ArrayList<>();
         for (byte[] text : receipts) {
             ReceiptText receipt = ReceiptText.parse(text);
-            MemberSignature.find(receipt.record(), receipt.opening())
+            MemberSignature.find(receipt.record(), receipt.opening(), MemberSignature.Role.USER)
                     .ifPresent(signature -> reports.add(of(receipt, signature, roster, messages)));
         }
         return reports;

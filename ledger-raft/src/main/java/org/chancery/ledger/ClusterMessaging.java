@@ -12,6 +12,9 @@ import java.util.function.UnaryOperator;
  */
 public interface ClusterMessaging {
 
+    /** While a handler runs, the member that has sent the request, if it has used {@link #requestAsSelf}. */
+    ScopedValue<String> SENDER = ScopedValue.newInstance();
+
     /** Name of this member, {@code voter-N}. */
     String self();
 
@@ -37,6 +40,14 @@ public interface ClusterMessaging {
      * @throws LedgerException.Unavailable if the member did not respond
      */
     byte[] request(String member, String topic, byte[] payload, Duration timeout);
+
+    /**
+     * Like {@link #request}, but tells the handler the {@link #SENDER}. Once the ledger has a roster, no member can name
+     * another one.
+     */
+    default byte[] requestAsSelf(String member, String topic, byte[] payload, Duration timeout) {
+        return request(member, topic + "@" + self(), payload, timeout);
+    }
 
     /**
      * Sets whether this member's engine can execute commands. If elected while it cannot, the member transfers

@@ -16,6 +16,12 @@ public interface Consortium {
     /** Signs with this node's key. The caller must have checked that the record is what its user asked for. */
     MemberSignature sign(MemberSignature.Claims claims);
 
+    /**
+     * Returns a 256-bit key that no other organisation has. It is created at first use, is part of this node's backups,
+     * and stays the same when the node's other keys change.
+     */
+    byte[] secret();
+
     /** Returns the latest invalid entries that this node has received, newest first. */
     List<RejectedEntry> rejectedEntries();
 

@@ -24,9 +24,10 @@ public interface EntryValidator extends AutoCloseable {
          * Opens a validator with the state that was last saved, or with none if that does not match the leaves.
          *
          * @param directory for the state, which can be rebuilt from the leaves
+         * @param roster the one in force; a new roster gets a new validator
          * @param leaves returns an accepted leaf; empty beyond the end of the log
          */
-        EntryValidator open(Path directory, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves);
+        EntryValidator open(Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves);
     }
 
     /** Returns the number of leaves that the state includes, which is the index of the next one. */
@@ -39,13 +40,13 @@ public interface EntryValidator extends AutoCloseable {
      * Validates the next leaf, and adds it to the state if it is valid. After a violation, the state may have returned to
      * the last {@link #save}.
      */
-    Optional<Violation> validate(Leaf candidate, MemberRoster roster);
+    Optional<Violation> validate(Leaf candidate);
 
     /**
      * Finds the violations that another member could cause through a command, without changing the state. An honest
      * leader does not propose such an entry, so that it cannot be made to look like a liar.
      */
-    Optional<Violation> precheck(Leaf candidate, MemberRoster roster);
+    Optional<Violation> precheck(Leaf candidate);
 
     /** Stores the state. All its leaves are durable. */
     void save();

@@ -120,6 +120,13 @@ public interface Ledger extends TileReader, AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns what this node's organisation owns under the roster in force. */
+    default MemberScope memberScope() {
+        return consortium()
+                .map(own -> new MemberScope(own.roster().filter(MemberRoster::isShared), own.node()))
+                .orElse(MemberScope.ALL);
+    }
+
     /** Returns the witnesses of this log and their signatures. */
     WitnessService witnesses();
 

@@ -21,15 +21,22 @@ public record MemberRoster(String log, int number, int rules, List<Member> membe
      * @param host the host name at which its users sign in
      * @param nodeKeys its nodes' P-256 keys by voter name, each a SubjectPublicKeyInfo (RFC 5480) in base64
      * @param departments the organisation codes of its users; {@code public} stands for citizens and companies
+     * @param services the keys of the services whose cases it executes
      * @param officers the verifier keys (C2SP signed-note) of the people who sign rosters for it
      */
     public record Member(
-            String name, String host, Map<String, String> nodeKeys, Set<String> departments, List<String> officers) {
+            String name, String host, Map<String, String> nodeKeys, Set<String> departments, Set<String> services, List<String> officers) {
 
         public Member {
             nodeKeys = Map.copyOf(nodeKeys);
             departments = Set.copyOf(departments);
+services = Set.copyOf(services);
             officers = List.copyOf(officers);
+        }
+
+        /** Returns the voter name of its node, of which it has exactly one on a shared ledger. */
+        public String node() {
+            return nodeKeys.keySet().iterator().next();
         }
     }
 
@@ -52,5 +59,26 @@ public record MemberRoster(String log, int number, int rules, List<Member> membe
         return members.stream()
                 .filter(member -> member.nodeKeys().containsKey(node))
                 .findFirst();
+    }
+
+
+    public Optional<Member> findByName(String name) {
+        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+    }
+
+    /** Returns the organisation that has the citizens, or else the first. It owns whatever no other one does. */
+    public Member portal() {
+        return findByDepartment("public").orElse(members.getFirst());
+    }
+
+    public Member ownerOfDepartment(String department) {
+        return findByDepartment(department).orElseGet(this::portal);
+    }
+
+    public Member ownerOfService(String service) {
+        return members.stream()
+                .filter(member -> member.services().contains(service))
+                .findFirst()
+                .orElseGet(this::portal);
     }
 }

@@ -1,4 +1,6 @@
 package org.chancery.ledger;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -15,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An organisation's signature on a record of one of its users: a compact JWS (RFC 7515) with ES256 (RFC 7518 §3.4), in
- * the record's {@code actor.jws}. Only the form in {@code docs/reference/consortium.md} is accepted.
+ * An organisation's signature on a record: a compact JWS (RFC 7515) with ES256 (RFC 7518 §3.4). Only the form in {@code
+ * docs/reference/consortium.md} is accepted.
  *
  * @param node the voter whose key signed
  */
@@ -32,12 +34,20 @@ public record MemberSignature(String node, Claims claims, String jws) {
     private static final Pattern HEADER_PATTERN = patternOf(HEADER);
     private static final Pattern PAYLOAD_PATTERN = patternOf(PAYLOAD);
 
-    /** In canonical JSON, {@code actor} is the first member of a record or header. A header follows its salt. */
-    private static final Pattern JWS_MEMBER = Pattern.compile(
-            "^((?:[\\w-]{22} )?\\{\"actor\":\\{(?:\"agent\":\"[\\w-]*\",)?)(?:\"jws\":\"([\\w.-]{1,2000})\",)?");
-
+    /** In canonical JSON, {@code _jws} and {@code actor} are the first members of a record or header, after its salt. */
+    private static final Pattern JWS_MEMBERS = Pattern.compile("^(?<start>(?:[\\w-]{22} )?\\{)"
+            + "(?:\"_jws\":\"(?<EXECUTOR>[\\w.-]{1,2000})\",)?"
+            + "(?:(?<actor>\"actor\":\\{(?:\"agent\":\"[\\w-]*\",)?)(?:\"jws\":\"(?<USER>[\\w.-]{1,2000})\",)?)?");
     /** A public record's node signature, which precedes its first array and is added after this signature. */
     private static final Pattern NODE_SIGNATURE = Pattern.compile("^([^\\[]*?)\"signature\":\\{[^{}\\[]*},");
+
+    /** Why an organisation signs a record. */
+    public enum Role {
+        /** Its user has asked for the record. The signature is in {@code actor.jws}. */
+        USER,
+        /** It has executed the record, but not for one of its own users. The signature is in {@code _jws}. */
+        EXECUTOR
+    }
 
     /**
      * What is signed.
@@ -62,10 +72,11 @@ public record MemberSignature(String node, Claims claims, String jws) {
     }
 
     /** Reads a record's signature without verifying it; empty if it is missing, malformed or in a withheld header. */
-    public static Optional<MemberSignature> find(String leaf, RecordOpening opening) {
-        Matcher member = JWS_MEMBER.matcher(
-                opening.lines().isEmpty() ? leaf : opening.lines().getFirst());
-        return member.find() ? Optional.ofNullable(member.group(2)).flatMap(MemberSignature::parse) : Optional.empty();
+    public static Optional<MemberSignature> find(String leaf, RecordOpening opening, Role role) {
+        Matcher members = JWS_MEMBERS.matcher(opening.lines().isEmpty() ? leaf : opening.lines().getFirst());
+        return members.find()
+                ? Optional.ofNullable(members.group(role.name())).flatMap(MemberSignature::parse)
+                : Optional.empty();
     }
 
     /** Reads a JWS without verifying it; empty if it is malformed. */
@@ -97,23 +108,27 @@ public record MemberSignature(String node, Claims claims, String jws) {
      */
     public static String contentHash(String leaf, RecordOpening opening) {
         return opening.lines().isEmpty()
-                ? Sha256.base64Url(replaceJws(NODE_SIGNATURE.matcher(leaf).replaceFirst("$1"), ""))
-                : replaceJws(opening, "").commitment();
+                ? Sha256.base64Url(replace(NODE_SIGNATURE.matcher(leaf).replaceFirst("$1"), Map.of()))
+                : replace(opening, Map.of()).commitment();
     }
 
-    /** Returns an unsigned record's opening with this signature in its header. */
-    public RecordOpening addTo(RecordOpening opening) {
-        return replaceJws(opening, "\"jws\":\"" + jws + "\",");
-    }
-
-    private static RecordOpening replaceJws(RecordOpening opening, String member) {
+    /** Returns the opening with exactly these signatures in its header. */
+    public static RecordOpening replace(RecordOpening opening, Map<Role, MemberSignature> signatures) {
         List<String> lines = new ArrayList<>(opening.lines());
-        lines.set(0, replaceJws(lines.getFirst(), member));
+        lines.set(0, replace(lines.getFirst(), signatures));
         return new RecordOpening(lines);
     }
 
-    private static String replaceJws(String json, String member) {
-        return JWS_MEMBER.matcher(json).replaceFirst("$1" + Matcher.quoteReplacement(member));
+    /** Returns a public record or a header with exactly these signatures. */
+    public static String replace(String json, Map<Role, MemberSignature> signatures) {
+        return JWS_MEMBERS
+                .matcher(json)
+                .replaceFirst("${start}" + toMember("_jws", signatures.get(Role.EXECUTOR)) + "${actor}"
+                        + toMember("jws", signatures.get(Role.USER)));
+    }
+
+    private static String toMember(String name, @Nullable MemberSignature signature) {
+        return signature == null ? "" : "\"" + name + "\":\"" + signature.jws() + "\",";
     }
 
     /** Returns the organisation that has signed the claims for the roster's log. The caller compares them with the record. */

@@ -9,7 +9,8 @@ import java.util.UUID;
  * An invalid entry that this node has received. It has no leaf.
  *
  * @param at when this node rejected it
- * @param leader the voter that proposed it; empty if it was this one, or if another voter passed the entry on
+ * @param leader the voter that proposed it; empty if it was this one, if another voter passed the entry on, or if
+ *     another organisation has executed it
  * @param evidence the file that holds the entry
  */
 public record RejectedEntry(UUID id, Instant at, Optional<String> leader, Violation violation, Path evidence) {}

@@ -1,11 +1,13 @@
 package org.chancery.ledger;
+import java.util.Optional;
 
 /**
  * The reason why an entry is invalid.
  *
  * @param detail one line of English for operators; no personal data
+ * @param executor the organisation that has executed and signed the entry; empty if its signature does not show one
  */
-public record Violation(Rule rule, String detail) {
+public record Violation(Rule rule, String detail, Optional<String> executor) {
 
     /** The kind of rule that an entry breaks. */
     public enum Rule {
@@ -15,14 +17,22 @@ public record Violation(Rule rule, String detail) {
         ROSTER,
         /** It names a user, but has no valid signature. */
         SIGNATURE,
-        /** Its signer acts for another organisation's user. */
+        /** It acts for another organisation's user, or changes what belongs to another. */
         AUTHORITY,
         /** Its rows do not hold the values to which its events commit. */
         VALUES,
+        /** A database would refuse its rows, or they differ from its events. */
+        ROWS,
+        /** Another entry has changed one of its rows since it was executed. */
+        CONFLICT,
         /** The application's rules do not allow its events. */
         EVENTS,
         /** It makes a change that no organisation may make alone. */
         SHARED_CHANGE
+    }
+
+    public Violation(Rule rule, String detail) {
+        this(rule, detail, Optional.empty());
     }
 
     @Override

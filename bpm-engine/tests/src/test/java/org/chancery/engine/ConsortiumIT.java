@@ -1,4 +1,7 @@
 package org.chancery.engine;
+import org.chancery.engine.api.account.UserAccount;
+import java.time.Instant;
+import org.chancery.engine.api.account.AccountService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -78,7 +81,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four organisations, each with a real voter and an engine. The fourth leads and lies (I14). */
+/** Four organisations, each with a real voter and an engine. The fourth owns the service, leads and lies (I14). */
 @Tag(Suite.CLUSTER)
 class ConsortiumIT {
 
@@ -99,6 +102,9 @@ class ConsortiumIT {
 
     /** Changes the records that the liar asks others to sign. */
     private volatile UnaryOperator<ForgedRecord> lie = UnaryOperator.identity();
+
+    /** The organisation that the next roster gives the service to. */
+    private int owner = LIAR;
 
     private record Node(LocalVoterGroup voter, Engine engine) {
         Ledger ledger() {
@@ -205,6 +211,7 @@ class ConsortiumIT {
                             node,
                             RosterFile.nodeKeys(directory(node)).get("voter-" + node),
                             DEPARTMENTS.get(node - 1)));
+            text.append(node == owner ? "service licence\n" : "");
             officers(node)
                     .forEach(officer -> text.append("officer ")
                             .append(LogKeyAdmin.loadOrCreateOfficerKey(officer))
@@ -304,10 +311,6 @@ class ConsortiumIT {
         String task = engine(REVENUE).tasks().inbox(TAX_ZHAO, number).getFirst().id();
         assertThatThrownBy(() -> engine(LIAR).tasks().claim(TAX_ZHAO, task))
                 .hasMessageContaining("consortium.other-member");
-        lead(REVENUE);
-        assertThat(forwardAsLiar(REVENUE, TAX_ZHAO, task)).contains("consortium.other-member");
-        lead(MARKET);
-        assertThat(forwardAsLiar(MARKET, TAX_ZHAO, task)).contains("consortium.not-signed");
         assertThatThrownBy(() -> engine(LIAR)
                         .models()
                         .deploy(
@@ -316,8 +319,12 @@ class ConsortiumIT {
                                 LicenceBundles.withoutPublicFacts().resources()))
                 .hasMessageContaining("consortium.shared-change");
 
-        // Three organisations take the liar's department away, and work goes on under the new roster.
-        enrol(writeRoster(2, text -> text.replace("department psb", "department none"), HONEST));
+        // Three organisations take the liar's service away, and work goes on under the new roster.
+        owner = MARKET;
+        enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
+        assertThat(forwardAsLiar("tasks.claim", "voter-4", TAX_ZHAO, task)).contains("consortium.other-member");
+        assertThat(forwardAsLiar("accounts.recover", "voter-4", "founder@example.org", "hash")).contains("consortium.other-member");
+        assertThatThrownBy(() -> forwardAsLiar("tasks.claim", "voter-3", TAX_ZHAO, task)).hasStackTraceContaining("PERMISSION_DENIED");
         complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
         assertSameLog();
         assertThat(nodes.values())
@@ -325,32 +332,70 @@ class ConsortiumIT {
                         node -> assertThat(node.consortium().rejectedEntries()).isEmpty());
     }
 
-    private String forwardAsLiar(int leader, Actor actor, String task) {
-        Map<String, Object> user = Map.of(
-                "personId",
-                actor.personId(),
-                "organisation",
-                actor.organisation(),
-                "roles",
-                actor.roles(),
-                "groups",
-                actor.groups());
+    /** Sends a command to the owner of the service in the name of a node. */
+    private String forwardAsLiar(String command, String sender, Object... arguments) {
         String request = JsonCodec.write(Map.of(
-                "id",
-                UUID.randomUUID(),
-                "term",
-                Long.MAX_VALUE,
-                "command",
-                "tasks.claim",
-                "arguments",
-                List.of(user, task)));
+                "id", UUID.randomUUID(),
+                "term", Long.MAX_VALUE,
+                "command", command,
+                "arguments", Stream.of(arguments).map(argument -> argument instanceof Actor actor
+                        ? Map.of("personId", actor.personId(), "organisation", actor.organisation(), "roles", actor.roles(), "groups", actor.groups())
+                        : argument).toList()));
         byte[] response = nodes.get(LIAR)
                 .ledger()
                 .messaging()
                 .orElseThrow()
-                .request(
-                        "voter-" + leader, "command", request.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(30));
+                .request("voter-" + owner, "command@" + sender, request.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(30));
         return new String(response, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void ownerOfAServiceExecutesItsCasesWhoeverLeads() throws Exception {
+        owner = MARKET;
+        enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
+
+        List<String> numbers = IntStream.range(0, 12).parallel().mapToObj(key -> apply("case-" + key)).toList();
+        for (String number : numbers) {
+            complete(MARKET, AMR_LI, number, GRANT);
+            complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
+        }
+
+        assertSameLog();
+        Ledger ledger = nodes.get(PORTAL).ledger();
+        Leaf last = ledger.leaf(engine(REVENUE).cases().auditTrail(FOUNDER, numbers.getLast()).getLast().leaf());
+        assertThat(JsonCodec.parse(ledger.record(last)).path("executor").asString("")).isEqualTo("market");
+        assertThat(JsonCodec.parse(last.publicPart()).path("node").asString("")).as("what anyone can read").isEqualTo("engine-4");
+        for (Node node : nodes.values()) {
+            assertThat(node.engine().catchUp(Duration.ofSeconds(30))).isTrue();
+            assertThat(node.engine().audit(TestActors.AUDITOR).differences()).isEmpty();
+            assertThat(node.consortium().rejectedEntries()).isEmpty();
+        }
+    }
+
+    @Test
+    void eachOrganisationHasItsOwnAdministratorsAndSecrets() throws Exception {
+        Actor first = bootstrapAdministrator(MARKET, "admin");
+        Actor second = bootstrapAdministrator(MARKET, "deputy");
+        Actor rogue = bootstrapAdministrator(LIAR, "admin");
+        AccountService market = engine(MARKET).accounts();
+        AccountService police = engine(LIAR).accounts();
+        assertThat(engine(MARKET).catchUp(Duration.ofSeconds(30))).isTrue();
+
+        assertThat(market.findManaged()).map(UserAccount::actor).containsExactly(first, second);
+        assertThat(market.findByUsername("admin")).map(UserAccount::passwordHash).contains("hash of 2");
+        assertThat(police.findByPersonId(first.personId())).map(UserAccount::passwordHash).contains("");
+        assertThatThrownBy(() -> police.disable(rogue, first.personId())).hasMessageContaining("consortium.other-member");
+        assertThatThrownBy(() -> police.assign(first, second.personId(), UserAccount.Access.CITIZEN)).hasMessageContaining("consortium.other-member");
+
+        market.disable(first, second.personId());
+        assertThat(market.findByUsername("deputy")).map(UserAccount::enabled).contains(false);
+    }
+
+    private Actor bootstrapAdministrator(int node, String name) {
+        AccountService accounts = engine(node).accounts();
+        accounts.bootstrapAdministrator(name, new UserAccount.Invitation("invitation", Instant.now().plusSeconds(600)));
+        accounts.acceptInvitation(name, "invitation", "hash of " + node);
+        return accounts.findByUsername(name).orElseThrow().actor();
     }
 
     /** Nimbus verifies the JWS, and this method recomputes its {@code content} from the specification alone. */
@@ -373,7 +418,7 @@ class ConsortiumIT {
                         (ECPublicKey) KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(key)))))
                 .isTrue();
         String digests = lines.stream()
-                .map(line -> line.contains(" ") ? Sha256.base64Url(line.replace("\"jws\":\"" + jws + "\",", "")) : line)
+                .map(line -> line.contains(" ") ? Sha256.base64Url(line.replaceAll("\"_?jws\":\"[^\"]*\",", "")) : line)
                 .collect(Collectors.joining());
         assertThat(signed.getPayload().toJSONObject())
                 .containsEntry("iss", "market")

@@ -130,6 +130,10 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
                 departments.add(department);
             } while (isNext("department"));
             earlierDepartments.addAll(departments);
+            Set<String> services = new HashSet<>();
+            while (isNext("service")) {
+                services.add(unique("service", read("service", "[\\w.-]{1,255}")));
+            }
             List<String> officers = new ArrayList<>();
             do {
                 String text = read("officer", "\\S+");
@@ -138,7 +142,7 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
                 unique("officer", HexFormat.of().formatHex(key.orElseThrow().publicKey()));
                 officers.add(text);
             } while (officers.size() < OFFICERS_NEEDED || isNext("officer"));
-            return new Member(name, host, nodes, departments, officers);
+            return new Member(name, host, nodes, departments, services, officers);
         }
 
         private boolean isNext(String keyword) {

@@ -31,6 +31,19 @@ public @interface Command {
     /** Whether the command's changes must be readable on the calling node when it returns. */
     boolean readYourWrites() default true;
 
+    /** Which organisation executes it on a shared ledger. */
+    Executor executor() default Executor.CASE_OWNER;
+
     /** Whether an at-most-once command stops waiting for a leader that has been replaced and may never respond. */
     boolean abandonOnLeaderChange() default false;
+
+    /** The node that executes a command on a shared ledger. */
+    enum Executor {
+        /** That of the organisation that owns the command's case, or that of its user if it has no case. */
+        CASE_OWNER,
+        /** That of its user, because it only reads the case that it names. */
+        ORIGIN,
+        /** The leader, because it changes a side ledger or the cluster itself. */
+        LEADER
+    }
 }

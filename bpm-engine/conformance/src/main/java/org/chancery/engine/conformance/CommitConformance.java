@@ -48,6 +48,14 @@ public final class CommitConformance {
         return CheckerRulesDigest.digest();
     }
 
+    /** Finds an element of a deployed process, by the hash of its file. */
+    public Optional<ModelElement> findElement(String model, String process, String element) {
+        return conformance
+                .models()
+                .process(new ModelRef(process, 0, model))
+                .flatMap(found -> found.node(element).map(node -> ModelElement.of(found, node)));
+    }
+
     /** Returns the index of the next record to read. */
     public long next() {
         return conformance.next();

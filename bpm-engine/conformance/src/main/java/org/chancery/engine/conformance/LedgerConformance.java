@@ -273,6 +273,10 @@ public final class LedgerConformance {
         ended.clear();
     }
 
+    VerifiedModelCache models() {
+        return models;
+    }
+
     List<String> unexplained() {
         return List.copyOf(unexplained);
     }

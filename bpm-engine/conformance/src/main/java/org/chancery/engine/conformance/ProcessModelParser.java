@@ -256,7 +256,8 @@ public final class ProcessModelParser {
                         .map(owner -> findProperty(owner, "standardActions"))
                         .filter(value -> !value.isEmpty())
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                extension(element, "formRef"));
     }
 
     private static String findProperty(DomElement element, String name) {

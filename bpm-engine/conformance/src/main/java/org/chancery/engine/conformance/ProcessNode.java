@@ -121,6 +121,7 @@ public record ProcessNode(
      * @param party the name of the party that performs it; empty if none
      * @param awaitsParticipant whether the step cannot end until the applicant or a party acts
      * @param standardActions the value of that property on the task or its process; empty if all are allowed
+     * @param form the id of its form
      */
     record Assignment(
             Set<String> groups,
@@ -129,8 +130,9 @@ public record ProcessNode(
             Set<String> separateFrom,
             String party,
             boolean awaitsParticipant,
-            String standardActions) {
-        static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of(), "", false, "");
+            String standardActions,
+ String form) {
+        static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of(), "", false, "", "");
 
         /** @param action its name in the property {@code standardActions} */
         boolean allows(String action) {

@@ -1,4 +1,12 @@
 package org.chancery.engine.account;
+import org.chancery.engine.spi.cases.OwnedRows;
+import org.chancery.ledger.MemberScope;
+import org.chancery.engine.api.Actor;
+import java.nio.charset.StandardCharsets;
+import org.chancery.ledger.Ledger;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import org.chancery.engine.api.crypto.AesGcm;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -14,6 +22,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.Credentials;
 import org.chancery.engine.api.account.UserAccount.Profile;
 import org.chancery.engine.spi.privacy.PersonalFieldCipher;
 import org.chancery.engine.spi.sql.Jdbc;
@@ -27,6 +36,9 @@ import tools.jackson.databind.json.JsonMapper;
  * Accesses {@code CH_ACCOUNT}. An account is encrypted with a key of its own, and its profile also with the person's key,
  * so that erasing either makes the profile unreadable.
  *
+ * <p>On a shared ledger, an account's credentials are also encrypted with its organisation's secret, and other
+ * organisations read them as empty. Validation keeps those from writing its row, whose {@code ORG_} says whose it is.
+ *
  * <p>Names are indexed only in memory: a stored hash would stay in the ledger and identify an erased user. Thread-safe,
  * provided that transactions that write are serialised and look up names before their first write.
  */
@@ -36,6 +48,8 @@ final class AccountRepository {
             .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE))
             .build();
     private static final Profile NO_PROFILE = Profile.unverified(Map.of());
+    private static final Credentials NO_CREDENTIALS = Credentials.ofPassword("");
+    private static final String DEPARTMENT = "coalesce(ORG_, " + OwnedRows.staffDepartment("PERSON_") + ", 'public')";
     private static final int INDEX_BATCH_SIZE = 1_000;
     private static final int MAX_NOTICES = 20;
 
@@ -47,10 +61,14 @@ final class AccountRepository {
         ERASED
     }
 
-    /** @param notices newest first */
+    /**
+     * @param credentials encrypted with the organisation's secret; {@code null} if they are in the account
+     * @param notices newest first
+     */
     private record StoredAccount(
             UserAccount account,
             byte[] profile,
+            @JsonInclude(JsonInclude.Include.NON_NULL) byte[] credentials,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SecurityNotice> notices) {
 
         StoredAccount {
@@ -61,13 +79,17 @@ final class AccountRepository {
     /** The accounts with unsent notices among some changed rows, and the position of the last of those rows. */
     record UnsentNotices(List<String> personIds, long sequence) {}
 
-    private record AccountRow(String personId, long sequence, byte[] ciphertext) {}
+    /** @param department empty if the row was written before the ledger was shared */
+    private record AccountRow(String personId, long sequence, byte[] ciphertext, Optional<String> department) {}
 
     private final SubjectKeyStore keys;
-    private final Map<Long, String> personByAlias = new ConcurrentHashMap<>();
+    private final Ledger ledger;
+    /** Several organisations may use one name. */
+    private final Map<Long, List<String>> personsByAlias = new ConcurrentHashMap<>();
     private long indexedSequence;
 
-    AccountRepository(SubjectKeyStore keys) {
+    AccountRepository(SubjectKeyStore keys, Ledger ledger) {
+        this.ledger = ledger;
         this.keys = keys;
     }
 
@@ -87,6 +109,15 @@ final class AccountRepository {
         return rows(connection, "PERSON_ = ?", personId).stream().findFirst().flatMap(this::decrypt);
     }
 
+    /** Returns whether this node's organisation owns the account. */
+    boolean isOwn(UserAccount account) {
+        return ledger.memberScope().ownsDepartment(account.access().organisation());
+    }
+
+    MemberScope memberScope() {
+        return ledger.memberScope();
+    }
+
     List<UserAccount> findManaged(Connection connection) {
         return rows(connection, "STATE_ = ?", RowState.MANAGED).stream()
                 .flatMap(row -> decrypt(row).stream())
@@ -95,7 +126,7 @@ final class AccountRepository {
     }
 
     List<String> findErasing(Connection connection) {
-        return Jdbc.strings(connection, "select PERSON_ from CH_ACCOUNT where STATE_ = ?", RowState.ERASING);
+        return Jdbc.strings(connection, "select PERSON_ from CH_ACCOUNT where STATE_ = ?" + OwnedRows.andDepartment(connection, DEPARTMENT), RowState.ERASING);
     }
 
     boolean isErased(Connection connection, String personId) {
@@ -134,16 +165,19 @@ final class AccountRepository {
                 .toList();
     }
 
+    /** Prefers this organisation's account, and finds no other organisation's but a citizen's. */
     private Optional<UserAccount> findByAlias(Connection connection, String alias) {
-        return findIndexed(connection, alias).or(() -> {
+        return findIndexed(connection, alias).filter(this::isOwn).findFirst().or(() -> {
             updateIndex(connection);
-            return findIndexed(connection, alias);
+            return findIndexed(connection, alias)
+                    .filter(account -> isOwn(account) || account.access().isCitizen())
+                    .min(Comparator.comparing(account -> !isOwn(account)));
         });
     }
 
-    private Optional<UserAccount> findIndexed(Connection connection, String alias) {
-        return Optional.ofNullable(personByAlias.get(hash(alias)))
-                .flatMap(person -> find(connection, person))
+    private Stream<UserAccount> findIndexed(Connection connection, String alias) {
+        return personsByAlias.getOrDefault(hash(alias), List.of()).stream()
+                .flatMap(person -> find(connection, person).stream())
                 .filter(account -> aliases(account).contains(alias));
     }
 
@@ -154,7 +188,7 @@ final class AccountRepository {
             for (AccountRow row : changed) {
                 decrypt(row)
                         .ifPresent(account ->
-                                aliases(account).forEach(alias -> personByAlias.put(hash(alias), row.personId())));
+                                aliases(account).forEach(alias -> personsByAlias.merge(hash(alias), List.of(row.personId()), (known, added) -> Stream.concat(added.stream(), known.stream()).distinct().toList())));
                 indexedSequence = row.sequence();
             }
         } while (changed.size() == INDEX_BATCH_SIZE);
@@ -183,6 +217,7 @@ final class AccountRepository {
         return new UnsentNotices(
                 changed.stream()
                         .filter(row -> !noticesOf(row).stream().allMatch(SecurityNotice::sent))
+                        .filter(row -> decrypt(row).filter(this::isOwn).isPresent())
                         .map(AccountRow::personId)
                         .toList(),
                 changed.isEmpty() ? sequence : changed.getLast().sequence());
@@ -206,42 +241,84 @@ final class AccountRepository {
                 .toList();
         boolean managed =
                 !account.access().isCitizen() || account.pendingChange().isPresent();
+        StoredAccount stored = memberScope().isShared()
+                ? new StoredAccount(account.with(NO_PROFILE).with(NO_CREDENTIALS), profile, sealCredentials(account), kept)
+                : new StoredAccount(account.with(NO_PROFILE), profile, null, kept);
         write(
                 connection,
                 person,
+                account.access().organisation(),
                 managed ? RowState.MANAGED : RowState.CITIZEN,
-                encrypt(accountKeyId(person), new StoredAccount(account.with(NO_PROFILE), profile, kept)));
+                encrypt(accountKeyId(person), stored));
+    }
+
+    private byte[] sealCredentials(UserAccount account) {
+        return AesGcm.encrypt(
+                ledger.consortium().orElseThrow().secret(),
+                credentialsContext(account),
+                JSON.writeValueAsBytes(account.credentials()));
+    }
+
+    /** They are empty for another organisation, and after this one has taken over the account's department. */
+    private Credentials readCredentials(StoredAccount stored) {
+        if (!isOwn(stored.account())) {
+            return NO_CREDENTIALS;
+        }
+        if (stored.credentials() == null) {
+            return stored.account().credentials();
+        }
+        try {
+            byte[] secret = ledger.consortium().orElseThrow().secret();
+            return JSON.readValue(AesGcm.decrypt(secret, credentialsContext(stored.account()), stored.credentials()), Credentials.class);
+        } catch (GeneralSecurityException otherSecret) {
+            return NO_CREDENTIALS;
+        }
+    }
+
+    private static byte[] credentialsContext(UserAccount account) {
+        return ("credentials of " + account.personId()).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Removes the account's data. The row stays, so that sequence numbers are never reused. */
     void clear(Connection connection, String personId, RowState state) {
-        write(connection, personId, state, new byte[0]);
+        String department = Jdbc.strings(connection, "select " + DEPARTMENT + " from CH_ACCOUNT where PERSON_ = ?", personId).stream()
+                .findFirst()
+                .orElse(Actor.PUBLIC);
+        write(connection, personId, department, state, new byte[0]);
     }
 
-    private static void write(Connection connection, String personId, RowState state, byte[] ciphertext) {
-        Object[] values = {
-            Jdbc.number(connection, "select max(SEQUENCE_) from CH_ACCOUNT") + 1, state, ciphertext, personId
-        };
-        String update = "update CH_ACCOUNT set SEQUENCE_ = ?, STATE_ = ?, CIPHERTEXT_ = ? where PERSON_ = ?";
-        if (Jdbc.update(connection, update, values) == 0) {
+    private void write(Connection connection, String personId, String department, RowState state, byte[] ciphertext) {
+        List<Object> values = new ArrayList<>(List.of(
+                Jdbc.number(connection, "select max(SEQUENCE_) from CH_ACCOUNT") + 1, state, ciphertext, personId));
+        List<String> columns = new ArrayList<>(List.of("SEQUENCE_", "STATE_", "CIPHERTEXT_"));
+        if (memberScope().isShared()) {
+            columns.addFirst("ORG_");
+            values.addFirst(department);
+        }
+        String update = "update CH_ACCOUNT set " + String.join(" = ?, ", columns) + " = ? where PERSON_ = ?";
+        if (Jdbc.update(connection, update, values.toArray()) == 0) {
             Jdbc.update(
                     connection,
-                    "insert into CH_ACCOUNT (SEQUENCE_, STATE_, CIPHERTEXT_, PERSON_) values (?, ?, ?, ?)",
-                    values);
+                    "insert into CH_ACCOUNT (" + String.join(", ", columns) + ", PERSON_) values (" + "?, ".repeat(columns.size()) + "?)",
+                    values.toArray());
         }
     }
 
     private static List<AccountRow> rows(Connection connection, String condition, Object value) {
         return Jdbc.query(
                 connection,
-                "select PERSON_, SEQUENCE_, CIPHERTEXT_ from CH_ACCOUNT where " + condition,
-                row -> new AccountRow(row.getString(1), row.getLong(2), row.getBytes(3)),
+                "select PERSON_, SEQUENCE_, CIPHERTEXT_, ORG_ from CH_ACCOUNT where " + condition,
+                row -> new AccountRow(row.getString(1), row.getLong(2), row.getBytes(3), Optional.ofNullable(row.getString(4))),
                 value);
     }
 
+    /** Ignores an account that claims another person or department than its row, which is all that validation sees. */
     private Optional<UserAccount> decrypt(AccountRow row) {
         return decrypt(accountKeyId(row.personId()), row.ciphertext(), StoredAccount.class)
+                .filter(stored -> stored.account().personId().equals(row.personId())
+                        && row.department().stream().allMatch(code -> !memberScope().isShared() || code.equals(stored.account().access().organisation())))
                 .map(stored -> stored.account()
+                        .with(readCredentials(stored))
                         .with(decrypt(row.personId(), stored.profile(), Profile.class)
                                 .orElse(NO_PROFILE)));
     }
@@ -252,6 +329,9 @@ final class AccountRepository {
         try {
             return json.isEmpty() ? Optional.empty() : Optional.of(JSON.readValue(json.get(), type));
         } catch (JacksonException e) { // omit the cause, whose message quotes the account
+            if (memberScope().isShared()) {
+                return Optional.empty(); // another organisation's row must not block every search
+            }
             throw new EngineException.Failed("a stored account cannot be read", null);
         }
     }

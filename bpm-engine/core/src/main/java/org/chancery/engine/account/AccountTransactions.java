@@ -1,4 +1,5 @@
 package org.chancery.engine.account;
+import org.chancery.ledger.Ledger;
 
 import java.sql.Connection;
 import java.time.Clock;
@@ -32,9 +33,9 @@ public final class AccountTransactions {
     final Clock clock;
     private final TransactionRunner transactions;
 
-    public AccountTransactions(TransactionRunner transactions, SubjectKeyStore keys, Clock clock) {
+    public AccountTransactions(TransactionRunner transactions, SubjectKeyStore keys, Ledger ledger, Clock clock) {
         this.transactions = transactions;
-        this.accounts = new AccountRepository(keys);
+        this.accounts = new AccountRepository(keys, ledger);
         this.clock = clock;
         this.ownChanges = new WriteRateLimiter(clock, OWN_CHANGES_PER_HOUR, "user.rate-limited");
     }

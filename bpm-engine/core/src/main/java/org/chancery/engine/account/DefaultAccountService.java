@@ -1,4 +1,5 @@
 package org.chancery.engine.account;
+import java.util.Comparator;
 
 import static org.chancery.engine.account.AccountTransactions.permit;
 import static org.chancery.engine.api.account.SecurityNotice.Type.ACCESS_CHANGED;
@@ -96,6 +97,11 @@ public final class DefaultAccountService implements AccountService {
 
     @Override
     public List<UserAccount> findManaged() {
+        return findManagedByAnyMember().stream().filter(accounts::isOwn).toList();
+    }
+
+    @Override
+    public List<UserAccount> findManagedByAnyMember() {
         return transactions.read(accounts::findManaged);
     }
 
@@ -105,6 +111,7 @@ public final class DefaultAccountService implements AccountService {
         accounts.createKeys(provided.stream().map(UserAccount::personId).toList());
         transactions.exclusively(connection -> {
             List<UserAccount> missing = provided.stream()
+                    .filter(accounts::isOwn)
                     .filter(account -> findByUsername(account.username()).isEmpty())
                     .filter(account -> findByPersonId(account.personId()).isEmpty())
                     .filter(account -> !accounts.isErased(connection, account.personId()))
@@ -128,8 +135,13 @@ public final class DefaultAccountService implements AccountService {
             });
             return;
         }
+        String department = accounts.memberScope().member().stream()
+                .flatMap(own -> own.departments().stream())
+                .filter(code -> !code.equals(Actor.PUBLIC))
+                .min(Comparator.naturalOrder())
+                .orElse("office");
         UserAccount account =
-                newAccount(username, username, new Access("office", Set.of(Role.ADMINISTRATOR), Set.of(), ""), invited);
+                newAccount(username, username, new Access(department, Set.of(Role.ADMINISTRATOR), Set.of(), ""), invited);
         accounts.createKeys(List.of(account.personId()));
         transactions.exclusively(connection -> {
             permit(
@@ -400,7 +412,7 @@ public final class DefaultAccountService implements AccountService {
                 String identifier = own.profile().reservedIdentifier();
                 permit( // or they could decide its cases
                         identifier.isEmpty()
-                                || findManaged().stream()
+                                || findManagedByAnyMember().stream()
                                         .noneMatch(staff -> staff.enabled()
                                                 && staff.access().listEmployeeIdentifiers().stream()
                                                         .anyMatch(identifier::equalsIgnoreCase)),

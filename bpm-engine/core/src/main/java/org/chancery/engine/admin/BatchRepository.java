@@ -1,4 +1,5 @@
 package org.chancery.engine.admin;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -97,7 +98,7 @@ record BatchRepository(Connection connection) {
     }
 
     List<StoredBatch> findRunning() {
-        return query("where STATE_ = ? order by AT_", State.RUNNING);
+        return query("where STATE_ = ?" + OwnedRows.andDepartment(connection, "CH_BATCH.ORG_") + " order by AT_", State.RUNNING);
     }
 
     List<StoredBatch> findBySubject(String subject, BatchAction action) {

@@ -36,18 +36,26 @@ public final class ArchiveScheduler implements AutoCloseable {
         tasks = config.archiveDelay()
                 .map(delay -> List.<Runnable>of(
                         new CaseArchiver(transactions, config.clock(), delay, integrity),
-                        new AccessLogPruner(
-                                transactions, config.clock(), config.retention().accessLogs(), integrity)))
+                        onPortal(new AccessLogPruner(
+                                transactions, config.clock(), config.retention().accessLogs(), integrity))))
                 .orElse(List.of());
         long interval = config.timers().leaderTasks().toMillis();
         executor.scheduleWithFixedDelay(this::runOnce, interval, interval, TimeUnit.MILLISECONDS);
+    }
+
+    private Runnable onPortal(Runnable task) {
+        return () -> {
+            if (gate.memberScope().isPortal()) {
+                task.run();
+            }
+        };
     }
 
     /** Archives what is due, if this node may write. */
     public void runOnce() {
         try {
             history.discardIfIdle();
-            if (gate.isOpen()) {
+            if (gate.isWritable()) {
                 tasks.forEach(Runnable::run);
             }
         } catch (EngineException.NotCurrent e) { // usual while the ledger state loads

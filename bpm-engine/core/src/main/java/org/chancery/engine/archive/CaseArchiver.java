@@ -1,4 +1,5 @@
 package org.chancery.engine.archive;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -137,7 +138,7 @@ public final class CaseArchiver implements Runnable {
         return Jdbc.query(
                 connection,
                 "select NUMBER_, ROOT_ID_, ENDED_AT_ from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ <= ?"
-                        + NOTHING_PENDING + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit ?",
+                        + OwnedRows.andCase(connection, "c.NUMBER_") + NOTHING_PENDING + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit ?",
                 row -> new EndedCase(row.getString(1), row.getString(2), row.getLong(3)),
                 position.endedAt(),
                 due,

@@ -1,4 +1,5 @@
 package org.chancery.engine.documents;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -104,7 +105,7 @@ public final class DefaultApplicationDraftService implements ApplicationDraftSer
         List<String> keyIds = context.transactions()
                 .run(connection -> Jdbc.strings(
                         connection,
-                        "select KEY_ID_ from CH_APPLICATION_DRAFT where EXPIRES_AT_ < ? limit ?",
+                        "select KEY_ID_ from CH_APPLICATION_DRAFT where EXPIRES_AT_ < ?" + OwnedRows.andPerson(connection, "CH_APPLICATION_DRAFT.PERSON_ID_") + " limit ?",
                         context.clock().instant().truncatedTo(ChronoUnit.HOURS),
                         SubjectKeyStore.MAX_BATCH_SIZE));
         if (!keyIds.isEmpty()) {

@@ -1,4 +1,5 @@
 package org.chancery.engine.erasure;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -76,7 +77,7 @@ record SubjectErasureRepository(Connection connection, String kind) {
     }
 
     List<SubjectErasure> findUnfinished() {
-        return findWhere("(" + ErasureRepository.UNFINISHED + ")");
+        return findWhere("(" + ErasureRepository.UNFINISHED + ")" + OwnedRows.andPerson(connection, "REQUESTED_BY_"));
     }
 
     List<SubjectErasure> list() {

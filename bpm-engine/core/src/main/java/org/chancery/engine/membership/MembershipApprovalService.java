@@ -33,7 +33,7 @@ public interface MembershipApprovalService {
 
     /** @return the number of the proposal */
     @Permission(roles = ADMINISTRATOR, denial = "nodes.administrators-only")
-    @Command(value = "membership.propose", onRetry = "findProposal")
+    @Command(value = "membership.propose", onRetry = "findProposal", executor = Command.Executor.LEADER)
     String propose(Actor actor, MembershipChange change, SignedApproval approval);
 
     /** Returns the number of the proposal that was made with this approval. */
@@ -42,10 +42,10 @@ public interface MembershipApprovalService {
 
     /** @param node the node where the actor is signed in */
     @Permission(roles = ADMINISTRATOR, denial = "nodes.administrators-only")
-    @Command("membership.decline")
+    @Command(value = "membership.decline", executor = Command.Executor.LEADER)
     void decline(Actor actor, String number, String node);
 
     @Permission(value = OBJECT, roles = ADMINISTRATOR, denial = "nodes.administrators-only")
-    @Command("membership.confirm")
+    @Command(value = "membership.confirm", executor = Command.Executor.LEADER)
     void confirm(Actor actor, String number, SignedApproval approval);
 }

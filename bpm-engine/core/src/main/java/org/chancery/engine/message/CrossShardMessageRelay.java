@@ -1,4 +1,5 @@
 package org.chancery.engine.message;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ public final class CrossShardMessageRelay implements Runnable {
         failedBefore = Set.copyOf(failed);
         failed.clear();
         shard.replicas().all().forEach(from -> attempt("the shard " + from.name(), () -> receiveFrom(from)));
-        outgoing(shard.replica())
+        outgoing(shard.replica()).stream()
+                .filter(envelope -> ownsCase(envelope.sender()))
                 .forEach(envelope -> attempt("the message " + envelope.id(), () -> acknowledge(envelope)));
     }
 
@@ -70,6 +72,9 @@ public final class CrossShardMessageRelay implements Runnable {
                         && findOutcome(shard.replica(), envelope).isEmpty())
                 .forEach(envelope ->
                         attempt("the message " + envelope.id(), () -> due.add(CaseMessage.read(from, envelope))));
+        due.removeIf(message -> !(message.opens()
+                ? shard.replica().ledger().memberScope().ownsService(message.name())
+                : ownsCase(message.recipient())));
         due.sort(CaseMessage.SEND_ORDER);
         Set<List<String>> blockedQueues = new HashSet<>(); // preserves order per recipient and message name
         for (CaseMessage message : due) {
@@ -113,6 +118,10 @@ public final class CrossShardMessageRelay implements Runnable {
             }
             return first;
         });
+    }
+
+    private boolean ownsCase(String number) {
+        return transactions.run(connection -> OwnedRows.ownsCase(connection, number));
     }
 
     private String responsibleShard(MailboxRepository.Envelope envelope) {

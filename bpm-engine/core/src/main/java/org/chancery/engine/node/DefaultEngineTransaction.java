@@ -1,4 +1,5 @@
 package org.chancery.engine.node;
+import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.util.List;
@@ -42,6 +43,11 @@ import org.chancery.ledger.SubjectKeyStore;
 
 /** Gives modules the engine's repositories, on one connection. */
 record DefaultEngineTransaction(Connection connection) implements EngineTransaction {
+
+    @Override
+    public MemberScope memberScope() {
+        return GateTransaction.of(connection).map(own -> own.gate().memberScope()).orElse(MemberScope.ALL);
+    }
 
     @Override
     public CaseStore cases() {

@@ -142,10 +142,8 @@ import org.chancery.engine.task.UnclaimableTaskMonitor;
 import org.chancery.engine.template.TaskTemplates;
 import org.chancery.engine.waiting.WaitingStepBehavior;
 import org.chancery.ledger.ClusterMembership;
-import org.chancery.ledger.Consortium;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
@@ -279,6 +277,7 @@ public final class EngineBootstrap {
         engine.setCustomSessionFactories(List.of(
                 TaskAuthorizationSession.factory(shard, config.clock()),
                 AuthorizedExternalTaskSelector.factory(),
+ OwnedJobSelector.factory(),
                 AccountContactSession.factory(shard, config.channels()),
                 PersonalValueSession.factory(
                         keys, () -> shard.replica().models().files())));
@@ -347,12 +346,12 @@ public final class EngineBootstrap {
                 new SchemaUpgrader(transactions, config.clock(), ledger.messaging(), shard::mainVersions);
         searchIndexer.initialize(models.files());
         List<Runnable> leaderTasks = new ArrayList<>(List.of(
-                upgrades,
+                ModuleContext.onLeader(ledger, upgrades),
                 () -> erasureExecutor.resume(ledger),
-                shard.isMain() ? new GroupKeyRotationRecorder(transactions, ledger) : shard::replicateModels,
+                shard.isMain() ? ModuleContext.onLeader(ledger, new GroupKeyRotationRecorder(transactions, ledger)) : shard::replicateModels,
                 shard.isMain() ? deployer::deployDue : () -> {},
                 deployer.newMigrationTask(),
-                new StateHashRecorder(transactions, latestStateHash),
+                ModuleContext.onLeader(ledger, new StateHashRecorder(transactions, latestStateHash)),
                 new CrossShardMessageRelay(
                         shard,
                         transactions,
@@ -360,7 +359,7 @@ public final class EngineBootstrap {
                         models.files(),
                         new CaseOpener(shard, starter, input, config.clock()),
                         config.clock()),
-                ledgers));
+                ModuleContext.onLeader(ledger, ledgers)));
         config.recordKey().ifPresent(key -> leaderTasks.add(new NodeKeyRecorder(transactions, config.nodeId(), key)));
         CachePrefetcher prefetcher = new CachePrefetcher();
         CaseCertificationService certifications = new DefaultCaseCertificationService(
@@ -430,7 +429,7 @@ public final class EngineBootstrap {
         registerProcessAdmin(context, certifications);
         TotalsPublisher totals = new TotalsPublisher(transactions, config.officeClock());
         if (!context.isSandbox()) {
-            leaderTasks.add(totals);
+            leaderTasks.add(context.onPortal(totals));
         }
         EngineModules.implementing(ServiceExtension.class).forEach(module -> register(module, context, leaderTasks));
 
@@ -507,7 +506,7 @@ public final class EngineBootstrap {
         c.leaderTasks().add(new CaseReopener(c, input, documents));
         c.services().register(SlaService.class, sla, CrossShardSlaService.class);
         c.services().register(LoginService.class, logins, CrossShardLoginService.class);
-        var accountChanges = new AccountTransactions(transactions, keys, c.clock());
+        var accountChanges = new AccountTransactions(transactions, keys, c.ledger(), c.clock());
         var accounts = new DefaultAccountService(accountChanges, organisation);
         c.services().register(AccountService.class, accounts);
         c.services().register(IdentityBindingService.class, new DefaultIdentityBindingService(accountChanges));
@@ -535,12 +534,7 @@ public final class EngineBootstrap {
     /** Deploys the bundled services on the main shard. Other shards adopt them and use the same calendars. */
     private void deployServices(EngineComponents c) {
         // No organisation changes the models or data of a shared ledger alone.
-        boolean shared = c.ledger()
-                .consortium()
-                .flatMap(Consortium::roster)
-                .filter(MemberRoster::isShared)
-                .isPresent();
-        if (shard.isMain() && !shared) {
+        if (shard.isMain() && !c.ledger().memberScope().isShared()) {
             c.releases().deployBundled();
             config.businessCalendar().ifPresent(new CalendarRecorder(c.transactions(), config.clock())::recordAll);
             for (DeploymentExtension module : EngineModules.implementing(DeploymentExtension.class)) {

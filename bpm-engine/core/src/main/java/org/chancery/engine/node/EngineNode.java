@@ -1,4 +1,7 @@
 package org.chancery.engine.node;
+import org.chancery.engine.signing.CommandServiceFinder;
+import org.chancery.engine.cluster.CommandRouter;
+import org.chancery.engine.cluster.RecordSubmission;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;
@@ -87,7 +90,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 public final class EngineNode implements Engine {
 
     private static final long TIMEOUT_MILLIS = 30_000;
-    private static final Duration SIGNING_CATCH_UP = Duration.ofSeconds(5);
+    private static final Duration MEMBER_CATCH_UP = Duration.ofSeconds(5);
 
     private final HikariDataSource database;
     private final CommitGate gate;
@@ -145,7 +148,8 @@ public final class EngineNode implements Engine {
             components =
                     bootstrap.open(settings, ledger, gate::readPrivatePart, checkers::result, this::latestStateHash);
             cleanup = this::closeEngine;
-            services = ledger.messaging().map(this::joinCluster).orElseGet(components::services);
+            EngineCacheInvalidator caches = new EngineCacheInvalidator(settings);
+ services = ledger.messaging().map(members -> joinCluster(members, new CommandTransactionRunner(settings), caches)).orElseGet(components::services);
             readBarrier = ledger.messaging()
                     .map(members -> new ReadBarrier(
                             members, gate::isOpen, () -> ledger.head().size(), recovery::awaitApplied));
@@ -153,7 +157,6 @@ public final class EngineNode implements Engine {
                     .ifPresent(members ->
                             PeerModelSource.serve(members, models()::findByHash, gate.appliedLeaves()::watermark));
             shard.replicas().add(createReplica(new CommandTransactionRunner(settings)));
-            EngineCacheInvalidator caches = new EngineCacheInvalidator(settings);
             gate.onRejection(caches::invalidateAll);
             gate.onCommit(shard.replicas().commits()::add);
             gate.onCacheInvalidation(components.models()::clearCache);
@@ -166,6 +169,7 @@ public final class EngineNode implements Engine {
                 awaitDeployment();
             }
             recovery.attach(new LeaderLifecycle(
+                    gate,
                     caches,
                     deployer,
                     components.leaderTasks(),
@@ -293,10 +297,13 @@ public final class EngineNode implements Engine {
     }
 
     /** Returns services that answer queries locally and forward commands to the leader. */
-    private EngineServices joinCluster(ClusterMessaging members) {
+    private EngineServices joinCluster(ClusterMessaging members, TransactionRunner transactions, EngineCacheInvalidator caches) {
+        gate.setSubmitter(new RecordSubmission(ledger, gate, database, caches::onReplayed));
+        CommandServiceFinder finder = new CommandServiceFinder(transactions);
+        CommandRouter router = new CommandRouter(ledger, finder::findService, finder::findDepartment);
         ServiceRegistry registry = components.registry();
         EngineServices forwarding = registry.proxies(new LeaderForwarder(
-                registry, components.local(), ledger, members, gate::isOpen, new ReplayProgress(recovery), signer));
+                registry, components.local(), ledger, members, gate::isWritable, new ReplayProgress(), signer, router));
         signer.serve(members, gate.schema(), this::findMismatch);
         registry.register(
                 ClusterNodeService.class,
@@ -308,7 +315,7 @@ public final class EngineNode implements Engine {
     private Optional<String> findMismatch(UUID commandId, ServiceCall command, OpenedRecord record) {
         CommandSigner.RecordMatcher matcher = components.recordMatcher();
         return matcher.findMismatch(commandId, command, record)
-                .flatMap(mismatch -> catchUp(SIGNING_CATCH_UP)
+                .flatMap(mismatch -> catchUp(MEMBER_CATCH_UP)
                         ? matcher.findMismatch(commandId, command, record)
                         : Optional.of(mismatch));
     }
@@ -387,12 +394,17 @@ public final class EngineNode implements Engine {
             if (ledger.messaging().isEmpty()) {
                 return Optional.empty();
             }
-            new ReplayProgress(recovery).await(ledger.head().size());
+            new ReplayProgress().await(ledger.head().size());
             return models().findByHash(sha256);
         });
     }
 
-    private record ReplayProgress(RecoveryCoordinator recovery) implements LeaderForwarder.Replay {
+    private final class ReplayProgress implements LeaderForwarder.Replay {
+        @Override
+        public boolean catchUp() {
+            return EngineNode.this.catchUp(MEMBER_CATCH_UP);
+        }
+
         @Override
         public boolean hasDiverged() {
             return recovery.divergence().isPresent();

@@ -1,4 +1,5 @@
 package org.chancery.engine.node;
+import org.chancery.engine.gate.CommitGate;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -7,8 +8,9 @@ import org.chancery.engine.recovery.EngineCacheInvalidator;
 import org.chancery.engine.recovery.RecoveryCoordinator;
 import org.operaton.bpm.engine.impl.jobexecutor.JobExecutor;
 
-/** Runs jobs and background tasks only while the commit gate is open. */
+/** Runs jobs and background tasks only while the commit gate is writable. */
 public record LeaderLifecycle(
+        CommitGate gate,
         EngineCacheInvalidator caches,
         StartupDeployer deployer,
         LeaderTaskScheduler leaderTasks,
@@ -31,7 +33,9 @@ public record LeaderLifecycle(
 
     @Override
     public void onOpened() {
-        deployer.deployOnceAsync();
+        if (gate.isOpen()) {
+ deployer.deployOnceAsync();
+}
         jobs.ifPresent(JobExecutor::start);
         leaderTasks.onGateOpened();
     }

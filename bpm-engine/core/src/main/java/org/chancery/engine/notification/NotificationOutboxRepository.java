@@ -1,4 +1,5 @@
 package org.chancery.engine.notification;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -50,7 +51,7 @@ record NotificationOutboxRepository(Connection connection) {
     List<Item> findDue(String channel, Instant now, int limit) {
         return Jdbc.query(
                 connection,
-                "select CASE_NUMBER_, NUMBER_, ATTEMPTS_ from CH_NOTIFICATION_OUTBOX where NEXT_AT_ > 0 and NEXT_AT_ <= ?"
+                "select CASE_NUMBER_, NUMBER_, ATTEMPTS_ from CH_NOTIFICATION_OUTBOX where NEXT_AT_ > 0 and NEXT_AT_ <= ?" + OwnedRows.andCase(connection, "CASE_NUMBER_")
                         + " and CHANNEL_ = ? order by NEXT_AT_ fetch first ? rows only",
                 row -> new Item(row.getString(1), row.getInt(2), channel, row.getInt(3)),
                 now,

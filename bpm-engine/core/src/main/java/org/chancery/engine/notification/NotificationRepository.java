@@ -1,4 +1,5 @@
 package org.chancery.engine.notification;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -203,7 +204,7 @@ record NotificationRepository(Connection connection) {
     List<String> findCasesToRemind(Instant now, int limit) {
         return Jdbc.strings(
                 connection,
-                "select CASE_NUMBER_ from CH_NOTIFICATION where REMIND_AT_ > 0 and REMIND_AT_ <= ?"
+                "select CASE_NUMBER_ from CH_NOTIFICATION where REMIND_AT_ > 0 and REMIND_AT_ <= ?" + OwnedRows.andCase(connection, "CASE_NUMBER_")
                         + " order by REMIND_AT_ fetch first ? rows only",
                 now,
                 limit);
@@ -255,7 +256,7 @@ record NotificationRepository(Connection connection) {
     List<String> findOverdueCases(Instant now, int limit) {
         return Jdbc.strings(
                 connection,
-                "select CASE_NUMBER_ from CH_NOTIFICATION where WATCH_AT_ > 0 and WATCH_AT_ < ?"
+                "select CASE_NUMBER_ from CH_NOTIFICATION where WATCH_AT_ > 0 and WATCH_AT_ < ?" + OwnedRows.andCase(connection, "CASE_NUMBER_")
                         + " order by WATCH_AT_ fetch first ? rows only",
                 now,
                 limit);

@@ -1,4 +1,5 @@
 package org.chancery.engine.persistence;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -109,7 +110,7 @@ public record ErasureRepository(Connection connection) {
 
     /** Returns the erasures that are confirmed but not executed, or not yet purged on every voter. */
     public List<Erasure> findUnfinished() {
-        return findWhere(UNFINISHED);
+        return findWhere(UNFINISHED).stream().filter(erasure -> OwnedRows.ownsCase(connection, erasure.caseNumber())).toList();
     }
 
     /** Returns the person's confirmed or executed erasures across all cases. */

@@ -62,7 +62,7 @@ public record PersonalFieldRepository(Connection connection, SubjectKeyStore key
     }
 
     /** A row as stored, still encrypted. */
-    public record EncryptedRow(String field, String personId, byte[] ciphertext) {
+    public record EncryptedRow(String field, String personId, byte[] ciphertext, String commitment) {
 
         /** Returns false for a cleared value, even after its key has been erased. */
         public boolean hasContent() {
@@ -177,14 +177,14 @@ public record PersonalFieldRepository(Connection connection, SubjectKeyStore key
         new CaseRepository(connection).findByNumber(caseNumber); // it may be archived
         return Jdbc.query(
                 connection,
-                "select FIELD_, PERSON_ID_, CIPHERTEXT_ from CH_FIELD where CASE_NUMBER_ = ?",
-                row -> new EncryptedRow(row.getString(1), row.getString(2), row.getBytes(3)),
+                "select FIELD_, PERSON_ID_, CIPHERTEXT_, COMMITMENT_ from CH_FIELD where CASE_NUMBER_ = ?",
+                row -> new EncryptedRow(row.getString(1), row.getString(2), row.getBytes(3), row.getString(4)),
                 caseNumber);
     }
 
     private static Decrypted decrypt(String caseNumber, EncryptedRow row, SubjectKeyStore keys) {
         Optional<String> value = keys.find(row.personId())
-                .flatMap(key -> PersonalFieldCipher.decrypt(key, caseNumber, row.field(), row.ciphertext()));
+                .flatMap(key -> PersonalFieldCipher.decryptCommitted(key, caseNumber, row.field(), row.ciphertext(), row.commitment()));
         return new Decrypted(value, value.isEmpty() && keys.isErased(row.personId()), Collections.emptySortedMap());
     }
 

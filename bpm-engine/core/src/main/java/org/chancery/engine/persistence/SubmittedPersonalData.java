@@ -116,7 +116,7 @@ public final class SubmittedPersonalData {
 
     /** Returns whether a row of {@code CH_FIELD} holds the submitted value of this name, under its subject's key. */
     public boolean isStoredIn(
-            String caseNumber, PersonalFieldRepository.EncryptedRow row, String commitment, SubjectKeyStore keys) {
+            String caseNumber, PersonalFieldRepository.EncryptedRow row, SubjectKeyStore keys) {
         return entries.stream()
                 .filter(entry ->
                         entry.name().equals(row.field()) && entry.person().equals(row.personId()))
@@ -125,7 +125,7 @@ public final class SubmittedPersonalData {
                                 key,
                                 caseNumber,
                                 entry.name(),
-                                new PersonalFieldCipher.Encrypted(row.ciphertext(), commitment),
+                                new PersonalFieldCipher.Encrypted(row.ciphertext(), row.commitment()),
                                 entry.text()))
                         .isPresent());
     }

@@ -1,4 +1,5 @@
 package org.chancery.engine.printing;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -213,6 +214,7 @@ final class DefaultPrintService implements PrintService {
                     .map(incidents(connection)::findPage)
                     .takeWhile(page -> !page.isEmpty())
                     .flatMap(List::stream)
+                    .filter(incident -> OwnedRows.ownsCase(connection, incident.caseNumber()))
                     .filter(one -> findMissingCharacters(one.characters()).isEmpty())
                     .limit(MAX_CLOSED_PER_RECORD)
                     .toList();

@@ -2,26 +2,20 @@ package org.chancery.engine.signing;
 
 import static org.chancery.engine.signing.MismatchException.require;
 
-import java.lang.reflect.Parameter;
-import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
-import org.chancery.engine.api.RouteByCase;
-import org.chancery.engine.api.RouteById;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.CaseStarter;
 import org.chancery.engine.cluster.CommandSigner;
 import org.chancery.engine.command.AuthorizationInterceptor;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.gate.OpenedRecord;
-import org.chancery.engine.mandate.MandateInterceptor;
 import org.chancery.engine.mandate.MandatePolicy;
 import org.chancery.engine.persistence.FormSubmission;
 import org.chancery.engine.rowimage.RowImage;
@@ -34,7 +28,7 @@ import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
- * Decides whether a record from the leader does what this node's user has asked for. It repeats the command's
+ * Decides whether a record from another organisation does what this node's user has asked for. It repeats the command's
  * authorisation, and compares the case, the task, the form and its values. Unlike the ledger's validator, it can use the
  * clock and personal data, and a wrong refusal fails only one command. Thread-safe.
  */
@@ -67,9 +61,6 @@ public record CommandRecordMatcher(
             Map.entry("erasure-declined", "erasures.decline"),
             Map.entry("deviation-proposed", "certifications.propose"),
             Map.entry("deviation-recorded", "certifications.confirm"));
-
-    /** The commands besides applications that open a case in their user's name, or record a step in a linked one. */
-    private static final Set<String> OPENS_CASE = Set.of("appeals.lodge", "appeals.continue");
 
     @Override
     public Optional<String> findMismatch(UUID commandId, ServiceCall command, OpenedRecord record) {
@@ -106,9 +97,9 @@ public record CommandRecordMatcher(
             return;
         }
         require(
-                OPENS_CASE.contains(name) || newCases.stream().noneMatch(salt -> isApplication(record, salt)),
+                newCases.stream().noneMatch(salt -> isApplication(record, salt)),
                 "it opens a case");
-        Optional<CaseEntity> file = transactions.run(connection -> findCase(connection, command));
+        Optional<CaseEntity> file = transactions.run(connection -> CommandServiceFinder.findCase(connection, command));
         Actor user = command.actor().orElseThrow();
         Actor acting = file.map(found -> transactions.run(connection -> mandates.resolve(connection, user, found)))
                 .orElse(user);
@@ -118,7 +109,6 @@ public record CommandRecordMatcher(
         require(
                 file.isEmpty()
                         || record.part().cases().isEmpty()
-                        || OPENS_CASE.contains(name)
                         || newCases.stream()
                                 .anyMatch(salt -> record.part().cases().equals(List.of(salt.value("NUMBER_"))))
                         || record.part().cases().getFirst().equals(file.get().number()),
@@ -138,15 +128,6 @@ public record CommandRecordMatcher(
                 .findFirst()
                 .map(start -> starter.hasStartForm(start.inherited("process")))
                 .orElse(true);
-    }
-
-    private static Optional<CaseEntity> findCase(Connection connection, ServiceCall command) {
-        Parameter[] parameters = command.method().getParameters();
-        return parameters.length > 1
-                        && (parameters[1].isAnnotationPresent(RouteByCase.class)
-                                || parameters[1].isAnnotationPresent(RouteById.class))
-                ? MandateInterceptor.findCase(connection, command)
-                : Optional.empty();
     }
 
     private void matchDecision(ServiceCall command, Actor acting, CaseEntity file, OpenedRecord record) {

@@ -1,4 +1,5 @@
 package org.chancery.engine.sla;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -52,8 +53,8 @@ record SlaClockRepository(Connection connection) {
     List<String> findDue(Instant now, int limit) {
         return Jdbc.strings(
                 connection,
-                "select CASE_NUMBER_ from CH_CLOCK where NEXT_AT_ >= 0 and NEXT_AT_ < ? order by NEXT_AT_"
-                        + " fetch first ? rows only",
+                "select CASE_NUMBER_ from CH_CLOCK where NEXT_AT_ >= 0 and NEXT_AT_ < ?" + OwnedRows.andCase(connection, "CASE_NUMBER_")
+ + " order by NEXT_AT_ fetch first ? rows only",
                 now,
                 limit);
     }

@@ -1,4 +1,8 @@
 package org.chancery.engine.task;
+import java.sql.Connection;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.operaton.CommandTransactionRunner;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.util.Collection;
 import java.util.HashSet;
@@ -47,12 +51,19 @@ public final class AuthorizedExternalTaskSelector extends ExternalTaskManager {
                     super.selectExternalTasksForTopics(topics, Math.clamp(fetchSize, 0, Integer.MAX_VALUE), order);
             List<ExternalTaskEntity> permitted = found.stream()
                     .filter(task ->
-                            !excluded.contains(task.getId()) && worker.get().canLock(task))
+                            !excluded.contains(task.getId()) && worker.get().canLock(task) && isOwned(task))
                     .limit(limit)
                     .toList();
             if (permitted.size() == limit || found.size() < fetchSize) {
                 return permitted;
             }
         }
+    }
+
+    /** On a shared ledger, a worker gets the tasks of the organisation to whose node it connects. */
+    private static boolean isOwned(ExternalTaskEntity task) {
+        Connection connection = CommandTransactionRunner.connection();
+        String owned = OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_");
+        return owned.isEmpty() || Jdbc.exists(connection, "select 1 from ACT_RU_EXT_TASK t where t.ID_ = ?" + owned, task.getId());
     }
 }

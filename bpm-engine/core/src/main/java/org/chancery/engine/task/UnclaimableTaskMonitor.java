@@ -1,4 +1,5 @@
 package org.chancery.engine.task;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.Timestamp;
@@ -45,13 +46,13 @@ public final class UnclaimableTaskMonitor implements Runnable {
         transactions.run(connection -> {
             List<Row> incidents = page(
                     connection,
-                    "select ID_, CONFIGURATION_ from ACT_RU_INCIDENT where ID_ > ? and INCIDENT_TYPE_ = ? and ID_ = ROOT_CAUSE_INCIDENT_ID_",
+                    "select ID_, CONFIGURATION_ from ACT_RU_INCIDENT where ID_ > ? and INCIDENT_TYPE_ = ? and ID_ = ROOT_CAUSE_INCIDENT_ID_" + OwnedRows.andProcessInstance(connection, "ACT_RU_INCIDENT.PROC_INST_ID_"),
                     lastIncident,
                     INCIDENT);
             List<Row> tasks = page(
                     connection,
                     "select ID_, EXECUTION_ID_ from ACT_RU_TASK t where ID_ > ? and CREATE_TIME_ <= ?"
-                            + " and not exists (select 1 from ACT_RU_INCIDENT i where i.CONFIGURATION_ = t.ID_)",
+                            + " and not exists (select 1 from ACT_RU_INCIDENT i where i.CONFIGURATION_ = t.ID_)" + OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_"),
                     lastTask,
                     Timestamp.from(clock.instant().minus(MIN_AGE)));
             lastIncident = incidents.size() < PAGE ? "" : incidents.getLast().id();

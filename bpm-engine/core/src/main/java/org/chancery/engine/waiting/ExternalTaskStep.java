@@ -1,4 +1,5 @@
 package org.chancery.engine.waiting;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -25,7 +26,7 @@ public record ExternalTaskStep(String executionId, String caseNumber, String roo
 
     public static List<WaitingStep> findAll(Connection connection, String template) {
         return Jdbc.query(
-                connection, QUERY + "t.TOPIC_NAME_ = ?", ExternalTaskStep::read, WaitingStepBehavior.topic(template));
+                connection, QUERY + "t.TOPIC_NAME_ = ?" + OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_"), ExternalTaskStep::read, WaitingStepBehavior.topic(template));
     }
 
     /** Returns empty if the step has ended. */

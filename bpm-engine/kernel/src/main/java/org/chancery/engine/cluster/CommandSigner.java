@@ -23,30 +23,33 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.MemberSignature;
+import org.chancery.ledger.MemberSignature.Role;
 import org.chancery.ledger.TextSanitizer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has each user's records signed by their own organisation. The leader executes a forwarded command and builds its
- * record, and then shows that record to the node that forwarded the command. That node signs only while it waits for the
- * command, and only if the record does what the command asks for. The leader signs for its own users. Thread-safe.
+ * Has each record signed by the organisation that executes it, and by that of its user. The executor of a forwarded
+ * command shows the finished record to the node that has forwarded it. That node signs only while it waits for the command,
+ * and only if the record does what the command asks for. Thread-safe.
  */
 public final class CommandSigner implements RecordSigner {
-
     /** The messaging topic for requests to sign. */
     public static final String TOPIC = "sign-record";
 
     private static final Logger LOG = LoggerFactory.getLogger(CommandSigner.class);
 
-    /** The leader holds the transaction's locks for this long. */
+    /** The executor holds the transaction's locks for this long. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Bound while this thread executes another node's command. */
     private static final ScopedValue<Boolean> FORWARDED = ScopedValue.newInstance();
 
     private final Ledger ledger;
-    private final Map<UUID, ServiceCall> pending = new ConcurrentHashMap<>();
+    private final Map<UUID, PendingCommand> pending = new ConcurrentHashMap<>();
+
+    /** @param executor the organisation to which it was sent */
+    private record PendingCommand(ServiceCall call, String executor) {}
 
     /** Compares a record with the command that is said to have caused it, using this node's own data. */
     @FunctionalInterface
@@ -61,21 +64,29 @@ public final class CommandSigner implements RecordSigner {
     }
 
     @Override
-    public Optional<MemberSignature> sign(Actor actor, Supplier<UnsignedRecord> record) {
-        return ledger.consortium()
-                .flatMap(consortium -> consortium.roster().map(roster -> {
-                    MemberRoster.Member owner = roster.findByDepartment(actor.organisation())
-                            .orElseThrow(() -> new NotPermitted(
-                                    "consortium.no-member", Map.of("department", actor.organisation())));
-                    if (!owner.nodeKeys().containsKey(consortium.node())) {
-                        return requestSignature(
-                                owner.nodeKeys().keySet().iterator().next(), record.get());
-                    }
-                    if (roster.isShared() && FORWARDED.isBound()) {
-                        throw otherMember();
-                    }
-                    return consortium.sign(record.get().claims(roster.log(), owner.name()));
-                }));
+    public Map<Role, MemberSignature> sign(Optional<Actor> actor, Supplier<UnsignedRecord> unsigned) {
+        Optional<MemberRoster> inForce =
+                ledger.consortium().flatMap(Consortium::roster).filter(roster -> roster.isShared() || actor.isPresent());
+        if (inForce.isEmpty()) {
+            return Map.of();
+        }
+        MemberRoster roster = inForce.get();
+        Consortium consortium = ledger.consortium().orElseThrow();
+        MemberRoster.Member own = roster.findByNode(consortium.node()).orElseThrow(CommandSigner::notSigned);
+        Optional<MemberRoster.Member> users = actor.map(user -> roster.findByDepartment(user.organisation())
+                .orElseThrow(() -> new NotPermitted("consortium.no-member", Map.of("department", user.organisation()))));
+        UnsignedRecord record = unsigned.get();
+        MemberSignature signature = consortium.sign(record.claims(roster.log(), own.name()));
+        if (users.isEmpty()) {
+            return Map.of(Role.EXECUTOR, signature);
+        }
+        if (!users.get().equals(own)) {
+            return Map.of(Role.EXECUTOR, signature, Role.USER, requestSignature(users.get().node(), record));
+        }
+        if (roster.isShared() && FORWARDED.isBound()) {
+            throw otherMember();
+        }
+        return Map.of(Role.USER, signature);
     }
 
     /** The signature is not verified here, because the ledger does that before it proposes the record. */
@@ -90,16 +101,9 @@ public final class CommandSigner implements RecordSigner {
         }
     }
 
-    /**
-     * Sends a command of this node to the leader, and is ready to sign its records until that returns.
-     *
-     * @throws NotPermitted if its user belongs to another organisation
-     */
-    <T> T whilePending(UUID id, ServiceCall command, Supplier<T> send) {
-        if (belongsToThisNode(ledger, command).equals(Optional.of(false))) {
-            throw otherMember();
-        }
-        pending.put(id, command);
+    /** Sends a command of this node to another organisation, and is ready to sign its records until that returns. */
+    <T> T whilePending(UUID id, ServiceCall command, MemberRoster.Member executor, Supplier<T> send) {
+        pending.put(id, new PendingCommand(command, executor.name()));
         try {
             return send.get();
         } finally {
@@ -107,30 +111,12 @@ public final class CommandSigner implements RecordSigner {
         }
     }
 
-    /**
-     * Executes another node's command on the leader.
-     *
-     * @throws NotPermitted if it is in the name of one of the leader's own users
-     */
-    static Object executeForwarded(Ledger ledger, ServiceCall command, ServiceInvoker next) {
-        if (belongsToThisNode(ledger, command).orElse(false)) {
-            throw otherMember();
-        }
+    /** Executes another node's command, which must not get this organisation's signature for a user. */
+    static Object executeForwarded(ServiceCall command, ServiceInvoker next) {
         return ScopedValue.where(FORWARDED, true).call(() -> next.invoke(command));
     }
 
-    /** Returns empty unless the ledger is shared, and one of its organisations answers for the command's user. */
-    private static Optional<Boolean> belongsToThisNode(Ledger ledger, ServiceCall command) {
-        return ledger.consortium()
-                .flatMap(consortium -> consortium
-                        .roster()
-                        .filter(MemberRoster::isShared)
-                        .flatMap(roster ->
-                                command.actor().flatMap(actor -> roster.findByDepartment(actor.organisation())))
-                        .map(owner -> owner.nodeKeys().containsKey(consortium.node())));
-    }
-
-    /** Starts to answer the leader's requests. An empty response is a refusal. */
+    /** Starts to answer the executors' requests. An empty response is a refusal. */
     public void serve(ClusterMessaging members, GatedSchema schema, RecordMatcher matcher) {
         ledger.consortium()
                 .ifPresent(consortium -> members.registerHandler(
@@ -154,14 +140,19 @@ public final class CommandSigner implements RecordSigner {
             }
         }
         LOG.warn(
-                "Refused to sign a record: {}. If this repeats, the leader may be lying (docs/how-to/share-a-ledger.md)",
+                "Refused to sign a record: {}. If this repeats, the organisation that has executed it may be lying (docs/how-to/share-a-ledger.md)",
                 TextSanitizer.sanitize(mismatch.orElseThrow()));
         return Optional.empty();
     }
 
     /** Only a command's first record has its id. A later one may belong to any waiting command of its user. */
     private Map<UUID, ServiceCall> findCandidates(OpenedRecord record) {
-        Map<UUID, ServiceCall> candidates = new HashMap<>(pending);
+        Map<UUID, ServiceCall> candidates = new HashMap<>();
+        pending.forEach((id, command) -> {
+            if (command.executor().equals(record.executor())) {
+                candidates.put(id, command.call());
+            }
+        });
         if (candidates.containsKey(record.id())) {
             candidates.keySet().retainAll(Set.of(record.id()));
         }
@@ -174,7 +165,7 @@ public final class CommandSigner implements RecordSigner {
         return candidates;
     }
 
-    private static NotPermitted otherMember() {
+    static NotPermitted otherMember() {
         return new NotPermitted("consortium.other-member", Map.of());
     }
 

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Executes each command exactly once on the leader, however often it is sent. While the gate is open all earlier
- * outcomes are settled, so a record with the command's id either exists or never will.
+ * outcomes are settled, so a record with the command's id either exists or never will. A standby of a shared ledger
+ * executes its organisation's commands too, after it has caught up with a leader whose gate is open.
  */
 final class IdempotentCommandExecutor {
 
@@ -34,10 +35,17 @@ final class IdempotentCommandExecutor {
     private final ServiceInvoker next;
     private final Ledger ledger;
     private final BooleanSupplier open;
+    private final CommandRouter router;
+    private final BooleanSupplier catchUp;
     private final Map<UUID, CompletableFuture<Object>> inFlight = new ConcurrentHashMap<>();
 
-    /** @param open whether this node can currently write */
-    IdempotentCommandExecutor(ServiceRegistry registry, ServiceInvoker next, Ledger ledger, BooleanSupplier open) {
+    /**
+     * @param open whether this node can currently write
+     * @param catchUp applies everything that the leader has committed; false on timeout
+     */
+    IdempotentCommandExecutor(ServiceRegistry registry, ServiceInvoker next, Ledger ledger, BooleanSupplier open, CommandRouter router, BooleanSupplier catchUp) {
+        this.router = router;
+        this.catchUp = catchUp;
         this.registry = registry;
         this.next = next;
         this.ledger = ledger;
@@ -59,7 +67,7 @@ final class IdempotentCommandExecutor {
             return awaitFirstAttempt(existing);
         }
         try {
-            if (!open.getAsBoolean()) {
+            if (!open.getAsBoolean() || isSubmitting() && !catchUp.getAsBoolean()) {
                 throw notWritable();
             }
             Object outcome = !firstAttempt && isRecorded(id)
@@ -114,10 +122,10 @@ final class IdempotentCommandExecutor {
                 case EngineException.NoQuorum noQuorum -> isRecorded(id) ? unknown : noQuorum;
                 case EngineException.UnknownOutcome unknownOutcome -> unknownOutcome;
                 case EngineException.DiskFull full -> isRecorded(id) ? unknown : full;
-                case EngineException.Failed failed -> isLeader() && !isRecorded(id) ? failed : unknown;
+                case EngineException.Failed failed -> canWrite() && !isRecorded(id) ? failed : unknown;
                 case EngineException rejection ->
                     sawCurrentState(id) ? rejection : new EngineException.NotCurrent(null);
-                default -> isLeader() && !isRecorded(id) ? failure : unknown;
+                default -> canWrite() && !isRecorded(id) ? failure : unknown;
             };
         } catch (RuntimeException stopped) {
             return unknown;
@@ -142,13 +150,17 @@ final class IdempotentCommandExecutor {
      * leader.
      */
     private boolean sawCurrentState(UUID id) {
-        return isRecorded(id)
+        return isRecorded(id) || isSubmitting()
                 || ledger.messaging().map(ClusterMessaging::confirmLeadership).orElse(true);
     }
 
     /** Also checks the term, because the gate stays open briefly after the voter stops. */
-    private boolean isLeader() {
-        return open.getAsBoolean() && ledger.writableTerm().isPresent();
+    private boolean canWrite() {
+        return open.getAsBoolean() && (ledger.writableTerm().isPresent() || isSubmitting());
+    }
+
+    private boolean isSubmitting() {
+        return ledger.memberScope().isShared() && ledger.writableTerm().isEmpty();
     }
 
     /** Encodes a command's result. On failure the outcome is unknown until the next leader reports it. */
@@ -172,7 +184,7 @@ final class IdempotentCommandExecutor {
 
     /** Executes a call that another node has sent. */
     Object invokeForwarded(ServiceCall call) {
-        return CommandSigner.executeForwarded(ledger, call, next);
+        return CommandSigner.executeForwarded(router.admit(call), next);
     }
 
     /** Returns the term of this node's latest record. A leader starts each term with a record. */
@@ -188,7 +200,7 @@ final class IdempotentCommandExecutor {
     byte[] handleRequest(byte[] payload) {
         try {
             CommandCodec.Request request = CommandCodec.decodeRequest(payload);
-            if (request.term() < ledger.writableTerm().orElse(Long.MAX_VALUE)) {
+            if (request.term() < ledger.writableTerm().orElse(isSubmitting() ? latestTerm() : Long.MAX_VALUE)) {
                 throw notWritable();
             }
             Supplier<ServiceCall> command = () -> CommandCodec.decodeCall(request, registry);

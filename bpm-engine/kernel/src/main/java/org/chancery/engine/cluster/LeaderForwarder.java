@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Forwards commands to the leader. If the leader fails or loses leadership, the command is retried on the next leader,
- * which deduplicates it by id. The caller only notices a delay. See {@link AtMostOnceService} for the exception.
+ * which deduplicates it by id. The caller only notices a delay. See {@link AtMostOnceService} for the exception. On a
+ * shared ledger, a command goes to the node that the {@link CommandRouter} names instead.
  */
 public final class LeaderForwarder implements ServiceInvoker {
 
@@ -66,6 +67,8 @@ public final class LeaderForwarder implements ServiceInvoker {
     private final ServiceInvoker next;
     private final Replay replay;
     private final CommandSigner signer;
+    private final CommandRouter router;
+    private final Ledger ledger;
 
     /** The progress of applying the ledger to this node's state. */
     public interface Replay {
@@ -75,6 +78,9 @@ public final class LeaderForwarder implements ServiceInvoker {
 
         /** Waits until the given number of leaves is applied; returns false on timeout. */
         boolean await(long size);
+
+        /** Waits until everything that is committed now is applied; returns false on timeout. */
+        boolean catchUp();
     }
 
     /**
@@ -90,11 +96,13 @@ public final class LeaderForwarder implements ServiceInvoker {
             ClusterMessaging members,
             BooleanSupplier open,
             Replay replay,
-            CommandSigner signer) {
+            CommandSigner signer, CommandRouter router) {
+        this.router = router;
+        this.ledger = ledger;
         this.signer = signer;
         this.registry = registry;
         this.members = members;
-        this.executor = new IdempotentCommandExecutor(registry, next, ledger, open);
+        this.executor = new IdempotentCommandExecutor(registry, next, ledger, open, router, () -> replay.catchUp());
         this.next = next;
         this.replay = replay;
         members.registerHandler(TOPIC, executor::handleRequest);
@@ -109,10 +117,7 @@ public final class LeaderForwarder implements ServiceInvoker {
             return next.invoke(call);
         }
         Optional<AtMostOnceService> service = command.map(Command::value).flatMap(registry::findAtMostOnceService);
-        return service.isPresent()
-                ? signer.whilePending(
-                        UUID.randomUUID(), call, () -> executeAtMostOnce(call, command.get(), service.get()))
-                : execute(call, command.get());
+        return service.isPresent() ? executeAtMostOnce(call, command.get(), service.get()) : execute(call, command.get());
     }
 
     /**
@@ -128,7 +133,7 @@ public final class LeaderForwarder implements ServiceInvoker {
             throw new EngineException.Diverged(null);
         }
         UUID id = UUID.randomUUID();
-        CommandCodec.Response response = signer.whilePending(id, call, () -> sendWithRetry(id, call));
+        CommandCodec.Response response = sendWithRetry(id, call, router.findExecutor(call));
         if (command.readYourWrites() && !replay.await(response.size())) {
             throw new EngineException.UnknownOutcome(id, null);
         }
@@ -138,16 +143,17 @@ public final class LeaderForwarder implements ServiceInvoker {
         return response.result();
     }
 
-    private CommandCodec.Response sendWithRetry(UUID id, ServiceCall call) {
+    /** @param owner the node that must execute the command; empty for the leader */
+    private CommandCodec.Response sendWithRetry(UUID id, ServiceCall call, Optional<String> owner) {
         long started = System.nanoTime() + fileAllowance(call).toNanos();
         long deadline = started + RETRY_TIMEOUT.toNanos();
         boolean outcomeUnknown = false;
         for (boolean retry = false; ; retry = true) {
             try {
-                return sendOnce(id, call, !retry);
+                return sendOnce(id, call, owner.or(members::leader), !retry);
             } catch (NoResponseException e) {
                 if (!outcomeUnknown) {
-                    LOG.info("{}; retrying on the current leader", e.getMessage());
+                    LOG.info("{}; retrying", e.getMessage());
                 }
                 outcomeUnknown = true;
                 boolean slow = members.leader().filter(e.target::equals).isPresent();
@@ -183,8 +189,7 @@ public final class LeaderForwarder implements ServiceInvoker {
         }
     }
 
-    private CommandCodec.Response sendOnce(UUID id, ServiceCall call, boolean firstAttempt) {
-        Optional<String> leader = members.leader();
+    private CommandCodec.Response sendOnce(UUID id, ServiceCall call, Optional<String> leader, boolean firstAttempt) {
         if (leader.isEmpty()) {
             throw executor.isDiskFull() ? new EngineException.DiskFull(null) : new EngineException.NoQuorum(null);
         }
@@ -203,10 +208,18 @@ public final class LeaderForwarder implements ServiceInvoker {
         byte[] request = CommandCodec.encode(id, call, executor.latestTerm());
         Duration timeout = REQUEST_TIMEOUT.plusMillis(request.length / MIN_BYTES_PER_MILLI);
         try {
-            return members.request(leader, TOPIC, request, timeout);
+            return request(leader, TOPIC, id, call, request, timeout);
         } catch (LedgerException e) {
             throw new NoResponseException(leader, e);
         }
+    }
+
+    private byte[] request(String node, String topic, UUID id, ServiceCall call, byte[] request, Duration timeout) {
+        return ledger.memberScope()
+                .shared()
+                .flatMap(roster -> roster.findByNode(node))
+                .map(other -> signer.whilePending(id, call, other, () -> members.requestAsSelf(node, topic, request, timeout)))
+                .orElseGet(() -> members.request(node, topic, request, timeout));
     }
 
     /** Waits out an election. Repeats only what changed nothing: the probe, or a command that was declined. */
@@ -250,7 +263,7 @@ public final class LeaderForwarder implements ServiceInvoker {
         byte[] request = CommandCodec.encode(id, call, 0); // no term: it is never retried on a later leader
         Future<CommandCodec.Response> response = CompletableFuture.supplyAsync(
                 () -> CommandCodec.decodeResponse(
-                        members.request(leader, AT_MOST_ONCE_TOPIC, request, AT_MOST_ONCE_TIMEOUT),
+                        request(leader, AT_MOST_ONCE_TOPIC, id, call, request, AT_MOST_ONCE_TIMEOUT),
                         call.method().getGenericReturnType()),
                 Thread::startVirtualThread);
         while (true) {

@@ -1,4 +1,6 @@
 package org.chancery.engine.gate;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +16,8 @@ public final class AppliedLeafSet {
 
     /** Without a fetch size, PostgreSQL returns all rows at once. */
     private static final int FETCH_SIZE = 10_000;
+
+    private static final int MAX_GAP_MILLIS = 50;
 
     private final TreeSet<Long> aboveWatermark = new TreeSet<>();
     private long watermark;
@@ -88,6 +92,15 @@ public final class AppliedLeafSet {
     /** Returns the index below which every leaf is applied. */
     public synchronized long watermark() {
         return watermark;
+    }
+
+    /** Returns the watermark, after waiting briefly for it to pass the leaves that are applied now. */
+    long awaitNoGaps() {
+        long target = upperBound();
+        for (int waited = 0; watermark() < target && waited < MAX_GAP_MILLIS; waited++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        return watermark();
     }
 
     /** Counts the leaves in {@code [from, to)} that are not applied. */

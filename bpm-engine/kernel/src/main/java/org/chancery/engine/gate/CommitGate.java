@@ -1,4 +1,12 @@
 package org.chancery.engine.gate;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.chancery.engine.rowimage.RowImageApplier;
+import org.chancery.engine.api.json.JsonCodec;
+import java.util.stream.Collectors;
+import org.operaton.bpm.engine.OptimisticLockingException;
+import org.chancery.ledger.MemberScope;
+import org.chancery.ledger.Violation;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,11 +43,28 @@ import org.slf4j.LoggerFactory;
  * The gate closes itself whenever an append's outcome is in doubt or leadership may have moved. The recovery
  * coordinator then resolves the outcome, replays and reopens it.
  *
+ * <p><b>Shared ledgers.</b> Each organisation executes its own transactions. On a standby, the gate stays closed, but
+ * submits their records to the leader. Validation rejects a record whose rows another has changed meanwhile.
+ *
  * <p><b>Threading.</b> Any number of transactions may commit concurrently. Reopening waits for those still committing.
  */
 public final class CommitGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(CommitGate.class);
+
+    /** The epoch of a transaction that has begun on a standby of a shared ledger. */
+    private static final long SUBMITTED = -2;
+
+    /** Sends a standby's record to the leader. */
+    @FunctionalInterface
+    public interface RecordSubmitter {
+        /**
+         * Returns once this node's own ledger has the record.
+         *
+         * @throws EngineException with the same meanings as for a local commit
+         */
+        AppendResult submit(LedgerEntry entry, long term);
+    }
 
     private final Ledger ledger;
     private final CommitFailpoints failpoints;
@@ -54,6 +79,10 @@ public final class CommitGate {
     private final List<Consumer<CommitTiming>> commitListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> invalidationListeners = new CopyOnWriteArrayList<>();
 
+    private final SubmittedTransactions submitted = new SubmittedTransactions();
+
+    private volatile Optional<RecordSubmitter> submitter = Optional.empty();
+    private volatile boolean standby;
     private volatile boolean open;
     private volatile boolean closedPermanently;
     private volatile boolean abandoned;
@@ -89,7 +118,39 @@ public final class CommitGate {
     }
 
     long epoch() {
-        return epoch;
+        return isSubmitting() ? SUBMITTED : epoch;
+    }
+
+    public MemberScope memberScope() {
+        return ledger.memberScope();
+    }
+
+    public void setSubmitter(RecordSubmitter toLeader) {
+        submitter = Optional.of(toLeader);
+    }
+
+    /** Sets whether another node leads, and this node has applied what it knows of the ledger. */
+    public void setStandby(boolean caughtUp) {
+        standby = caughtUp;
+    }
+
+    /** Returns whether transactions commit by submitting their records to the leader. */
+    public boolean isSubmitting() {
+        return standby
+                && !open
+                && !closedPermanently
+                && !abandoned
+                && submitter.isPresent()
+                && memberScope().member().isPresent();
+    }
+
+    /** Returns whether a transaction that begins now may commit. */
+    public boolean isWritable() {
+        return open || isSubmitting();
+    }
+
+    public SubmittedTransactions submitted() {
+        return submitted;
     }
 
     public GatedSchema schema() {
@@ -255,7 +316,7 @@ public final class CommitGate {
     }
 
     void requireOpen() throws CommitRejectedException {
-        if (!open) {
+        if (!isWritable()) {
             CommitRejectedException rejection = new CommitRejectedException(closedReason(null));
             notifyCommitListeners(Optional.of(rejection), 0, 0);
             throw rejection;
@@ -279,15 +340,14 @@ public final class CommitGate {
         long started = System.nanoTime();
         AppendResult leaf;
         try {
-            long decisionTerm = enter(transaction.epoch());
-            try {
-                leaf = replicateAndCommit(connection, transaction, decisionTerm);
-            } finally {
-                leave();
-            }
+            leaf = transaction.epoch() == SUBMITTED
+                    ? submitAndCommit(connection, transaction)
+                    : appendAndCommit(connection, transaction);
         } catch (SQLException | RuntimeException | Error e) {
             rollbackQuietly(connection);
-            rejectionListeners.forEach(Runnable::run);
+            if (transaction.epoch() != SUBMITTED || transaction.changesModels()) { // conflicts are common there
+                rejectionListeners.forEach(Runnable::run);
+            }
             notifyCommitListeners(Optional.of(e), System.nanoTime() - started, transaction.quorumNanos());
             throw e;
         }
@@ -308,10 +368,93 @@ public final class CommitGate {
         }
     }
 
-    private AppendResult replicateAndCommit(Connection connection, GateTransaction transaction, long decisionTerm)
-            throws SQLException {
-        LedgerRecordFactory.PreparedRecord prepared = prepareRecord(transaction, connection, decisionTerm);
-        AppendResult leaf = appendTimed(transaction, prepared.entry(), decisionTerm);
+    private AppendResult appendAndCommit(Connection connection, GateTransaction transaction) throws SQLException {
+        long decisionTerm = enter(transaction.epoch());
+        try {
+            LedgerRecordFactory.PreparedRecord prepared =
+                    prepareRecord(transaction, connection, decisionTerm, () -> ledger.head().size());
+            return commitLocally(connection, prepared, appendTimed(transaction, prepared.entry(), decisionTerm));
+        } finally {
+            leave();
+        }
+    }
+
+    private AppendResult submitAndCommit(Connection connection, GateTransaction transaction) throws SQLException {
+        if (!isSubmitting()) {
+            throw new CommitRejectedException(closedReason(null));
+        }
+        long leadersTerm = ledger.leaf(ledger.head().size() - 1).term();
+        LedgerRecordFactory.PreparedRecord prepared =
+                prepareRecord(transaction, connection, leadersTerm, appliedLeaves::awaitNoGaps);
+        return submitted.run(prepared.entry().id(), () -> {
+            long proposed = System.nanoTime();
+            try {
+                AppendResult leaf = submitter.orElseThrow().submit(prepared.entry(), leadersTerm);
+                return commitLocally(connection, prepared, leaf);
+            } catch (EngineException rejection) {
+                throw new CommitRejectedException(rejection);
+            } finally {
+                transaction.setQuorumNanos(System.nanoTime() - proposed);
+            }
+        });
+    }
+
+    /**
+     * Commits a record that another organisation has executed. Its rows are applied before it is proposed, so that their
+     * locks order it among this node's own transactions.
+     *
+     * @param connection an ungated connection that does not commit automatically
+     * @param submittedTerm the term that the other organisation believes to be current
+     * @return the tables that it has changed
+     * @throws CommitRejectedException if it was rejected; see its reason
+     */
+    public Set<String> commitSubmitted(Connection connection, LedgerEntry entry, long submittedTerm) throws SQLException {
+        long decisionTerm = enter(epoch);
+        try {
+            if (submittedTerm != decisionTerm) {
+                throw new CommitRejectedException(new EngineException.NotCurrent(null));
+            }
+            if (ledger.find(entry.id()).isPresent()) {
+                throw new CommitRejectedException(new EngineException.UnknownOutcome(entry.id(), null));
+            }
+            PrivatePart part =
+                    PrivatePart.decodeUntrusted(ledger.cipher().decrypt(entry.id(), entry.privatePart()), schema);
+            applyOrConflict(connection, part.changes());
+            LedgerEntry proposed = records.relabel(entry, decisionTerm);
+            String kind = JsonCodec.parse(entry.publicPart()).path("kind").asString("");
+            commitLocally(
+                    connection,
+                    new LedgerRecordFactory.PreparedRecord(proposed, kind, part.cases(), Map.of()),
+                    append(proposed, decisionTerm));
+            notifyChanged();
+            return part.changes().stream().map(image -> image.table().name()).collect(Collectors.toSet());
+        } catch (SQLException | RuntimeException | Error e) {
+            rollbackQuietly(connection);
+            throw e;
+        } finally {
+            leave();
+        }
+    }
+
+    private static void applyOrConflict(Connection connection, List<RowImage> changes) throws CommitRejectedException {
+        try (RowImageApplier applier = new RowImageApplier(connection)) {
+            for (RowImage change : changes) {
+                if (applier.apply(change) != 1) {
+                    throw new SQLException("a row of " + change.table().name() + " is gone");
+                }
+            }
+        } catch (SQLException e) {
+            throw new CommitRejectedException(conflict());
+        }
+    }
+
+    /** Returns the error for a transaction that another organisation's has overtaken. It can be repeated at once. */
+    public static EngineException.NotCurrent conflict() {
+        return new EngineException.NotCurrent(new OptimisticLockingException("another organisation has changed a row"));
+    }
+
+    private AppendResult commitLocally(
+            Connection connection, LedgerRecordFactory.PreparedRecord prepared, AppendResult leaf) throws SQLException {
         CommandIdContext.markCommitted(leaf.id());
         try {
             failpoints.onStep(Step.AFTER_QUORUM, prepared.entry());
@@ -331,9 +474,10 @@ public final class CommitGate {
     }
 
     private LedgerRecordFactory.PreparedRecord prepareRecord(
-            GateTransaction transaction, Connection connection, long decisionTerm) throws SQLException {
+            GateTransaction transaction, Connection connection, long decisionTerm, LongSupplier base) throws SQLException {
         try {
-            LedgerRecordFactory.PreparedRecord prepared = records.create(transaction, connection, decisionTerm);
+            LedgerRecordFactory.PreparedRecord prepared = records.create(transaction, connection, decisionTerm,
+                    memberScope().member().map(own -> new LedgerRecordFactory.Execution(own.name(), base.getAsLong())));
             if (transaction.hasUnverifiedCase()) {
                 throw new CommitRejectedException(CaseProjection.notVerified());
             }
@@ -415,6 +559,7 @@ public final class CommitGate {
                 yield new EngineException.UnknownOutcome(e.recordId(), e);
             }
             case LedgerException.TooLarge e -> new EngineException.NotPermitted("record-too-large", Map.of());
+            case LedgerException.Invalid e when e.violation().rule() == Violation.Rule.CONFLICT -> conflict();
             case LedgerException.Invalid e -> {
                 LOG.warn("A record was not committed. {}", e.violation());
                 yield new EngineException.NotPermitted(

@@ -1,4 +1,5 @@
 package org.chancery.engine.gate;
+import java.util.stream.Collectors;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,6 +31,7 @@ public final class GateTransaction {
     private static final String UNIQUE_VIOLATION = "23505";
 
     private final List<RowImage> images = new ArrayList<>();
+    private final List<RowImage> locks = new ArrayList<>();
     private final List<BusinessTransition> transitions = new ArrayList<>();
     private final List<RestoredCase> restored = new ArrayList<>();
     private final Map<String, List<RowImage>> archived = new LinkedHashMap<>();
@@ -169,6 +171,8 @@ public final class GateTransaction {
                 .findFirst()
                 .orElseThrow();
         apply(deletions(found.rows()));
+        Set<String> released = identify(found.rows().stream());
+        locks.removeIf(lock -> released.contains(identify(lock)));
         restored.remove(found);
     }
 
@@ -233,12 +237,40 @@ public final class GateTransaction {
         return images;
     }
 
+    /** The rows that queries have locked. They are collected only on a shared ledger. */
+    List<RowImage> locks() {
+        return locks;
+    }
+
+    /**
+     * Adds the rows that were only locked to the images. Organisations do not share a database, so its record is how one
+     * transaction excludes another.
+     */
+    void recordLocks() {
+        if (!locks.isEmpty()) {
+            Set<String> recorded = identify(Stream.concat(images.stream(), archived.values().stream().flatMap(List::stream)));
+            images.addAll(0, locks.stream().filter(lock -> recorded.add(identify(lock))).toList());
+        }
+    }
+
+    private static Set<String> identify(Stream<RowImage> rows) {
+        return rows.map(GateTransaction::identify).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static String identify(RowImage row) {
+        return row.table().name() + " " + row.table().formatKey(row.key());
+    }
+
     List<BusinessTransition> transitions() {
         return transitions;
     }
 
     boolean hasChanges() {
         return !images.isEmpty() || !archived.isEmpty() || !history.isEmpty();
+    }
+
+    boolean changesModels() {
+        return images.stream().anyMatch(image -> image.table().name().startsWith("ACT_RE_"));
     }
 
     /** Returns whether a rollback would undo anything. */
@@ -248,6 +280,7 @@ public final class GateTransaction {
 
     void clear() {
         images.clear();
+        locks.clear();
         restored.clear();
         archived.clear();
         history.clear();

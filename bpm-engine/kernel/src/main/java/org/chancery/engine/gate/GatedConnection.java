@@ -86,10 +86,14 @@ final class GatedConnection implements InvocationHandler {
         ParsedSql shape = gate.parsedSql().get((String) args[0]);
         begin();
         if (shape instanceof ParsedSql.Read) {
+            PreparedStatement query = (PreparedStatement) invokeDelegate(method, args);
             if (((String) args[0]).contains(" for update")) {
                 transaction.discardCachedResults();
+                if (gate.memberScope().isShared()) {
+                    query = LockingQuery.wrap(query, (String) args[0], gate.schema(), transaction.locks());
+                }
             }
-            return GatedReadStatement.wrap((PreparedStatement) invokeDelegate(method, args), this);
+            return GatedReadStatement.wrap(query, this);
         }
         gate.requireOpen();
         return GatedStatement.wrap(delegate.prepareStatement((String) args[0]), shape, this);

@@ -1,4 +1,5 @@
 package org.chancery.engine.gate;
+import org.chancery.engine.api.json.JsonCodec;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -51,20 +52,24 @@ public final class LedgerRecordFactory {
     /** The oldest version that a node can apply, which release 1.0.0 wrote. */
     public static final int OLDEST_VERSION = 3;
 
-    /** The bytes that a public record keeps free for the signatures of a member and a node. */
-    private static final int SIGNATURE_ROOM = 1_500;
+    /** The bytes that a public record keeps free for the signatures of two members and a node. */
+    private static final int SIGNATURE_ROOM = 2_200;
 
     private static final Duration LONGEST_TRANSACTION = Duration.ofMinutes(1);
 
     /** A record that is ready to be proposed, with the metadata that the database stores about it. */
-    record PreparedRecord(LedgerEntry entry, String kind, Map<String, CasePseudonymRegistry.CaseIdentity> cases) {
-        List<String> caseNumbers() {
-            return cases.values().stream()
-                    .map(CasePseudonymRegistry.CaseIdentity::number)
-                    .distinct()
-                    .toList();
-        }
-    }
+    record PreparedRecord(
+            LedgerEntry entry,
+            String kind,
+            List<String> caseNumbers,
+            Map<String, CasePseudonymRegistry.CaseIdentity> cases) {}
+
+    /**
+     * Who has executed a transaction on a shared ledger.
+     *
+     * @param base the number of leaves that its database had applied while it held the transaction's locks
+     */
+    record Execution(String member, long base) {}
 
     private final String node;
     private final Clock clock;
@@ -95,8 +100,12 @@ public final class LedgerRecordFactory {
         return names;
     }
 
-    /** Creates the record of an engine transaction. May add a row to the transaction: the salt of a new case. */
-    PreparedRecord create(GateTransaction transaction, Connection connection, long term) throws SQLException {
+    /**
+     * Creates the record of an engine transaction. May add rows to the transaction: the salt of a new case, and its locks.
+     *
+     * @param execution empty unless the ledger is shared
+     */
+    PreparedRecord create(GateTransaction transaction, Connection connection, long term, Optional<Execution> execution) throws SQLException {
         transaction.releaseUnchangedCases();
         InactiveColumnFilter.strip(transaction, connection);
         Map<String, CasePseudonymRegistry.CaseIdentity> cases = new LinkedHashMap<>();
@@ -124,6 +133,7 @@ public final class LedgerRecordFactory {
         byte[] fresh = caseSalt.isPresent() ? new byte[0] : randomSeed();
         UUID id = CommandIdContext.next().orElseGet(UUID::randomUUID);
         byte[] seed = caseSalt.map(salt -> ValueCommitments.seed(salt, id)).orElse(fresh);
+        transaction.recordLocks();
         PrivatePart part = new PrivatePart(
                 cases.values().stream()
                         .map(CasePseudonymRegistry.CaseIdentity::number)
@@ -145,13 +155,14 @@ public final class LedgerRecordFactory {
                 .findFirst()
                 .orElse(seed);
         ActorContext.current().ifPresent(actor -> common.put("actor", actorMembers(actor, actorSalt)));
+        execution.ifPresent(by -> common.putAll(Map.of("executor", by.member(), "base", by.base())));
         Map<String, Object> members = header(id, kind, term, time);
         if (!transitions.isPublic()) {
             return new PreparedRecord(
-                    toConfidentialEntry(id, members, common, transitions.encode(seed), part), kind, cases);
+                    toConfidentialEntry(id, members, common, transitions.encode(seed), part), kind, part.cases(), cases);
         }
         members.putAll(common);
-        return new PreparedRecord(toEntry(id, members, transitions.encode(seed), part), kind, cases);
+        return new PreparedRecord(toEntry(id, members, transitions.encode(seed), part), kind, part.cases(), cases);
     }
 
     /**
@@ -228,9 +239,7 @@ public final class LedgerRecordFactory {
                 .toList());
         members.put("published", TransitionEncoder.published(transitions));
         byte[] rows = encode(part, members);
-        RecordOpening signed = sign(id, members, opening, rows)
-                .map(signature -> signature.addTo(opening))
-                .orElse(opening);
+        RecordOpening signed = MemberSignature.replace(opening, sign(id, members, opening, rows));
         members.put("commitment", signed.commitment());
         byte[] encrypted = encrypt(id, signed.prependTo(rows), members);
         return new LedgerEntry(id, serialize(members), encrypted);
@@ -250,29 +259,47 @@ public final class LedgerRecordFactory {
                             .toList());
             members.put(ParsedRecord.DEFLATED, deflate(CanonicalJson.write(transitions)));
         }
-        if (members.get("actor") instanceof Map<?, ?> actor) {
-            Map<Object, Object> signed = new TreeMap<>(actor);
-            sign(id, members, RecordOpening.NONE, rows).ifPresent(signature -> signed.put("jws", signature.jws()));
-            members.put("actor", signed);
-        }
+        sign(id, members, RecordOpening.NONE, rows).forEach((role, signature) -> {
+            if (role == MemberSignature.Role.EXECUTOR) {
+                members.put("_jws", signature.jws());
+            } else {
+                Map<Object, Object> actor = new TreeMap<>((Map<?, ?>) members.get("actor"));
+                actor.put("jws", signature.jws());
+                members.put("actor", actor);
+            }
+        });
         return new LedgerEntry(id, serialize(members), encrypted);
     }
 
-    /** Returns the signature of the actor's organisation; empty if the engine acts, or the ledger has no roster. */
-    private Optional<MemberSignature> sign(UUID id, Map<String, Object> members, RecordOpening opening, byte[] rows) {
-        return ActorContext.current()
-                .flatMap(actor -> signer.sign(actor, () -> {
-                    Map<String, Object> leaf = new TreeMap<>(members);
-                    if (!opening.lines().isEmpty()) {
-                        leaf.put("commitment", opening.commitment());
-                    }
-                    return new UnsignedRecord(
-                            id,
-                            (String) members.get("time"),
-                            new String(CanonicalJson.write(leaf), StandardCharsets.UTF_8),
-                            opening,
-                            rows);
-                }));
+    private Map<MemberSignature.Role, MemberSignature> sign(
+            UUID id, Map<String, Object> members, RecordOpening opening, byte[] rows) {
+        return signer.sign(ActorContext.current(), () -> {
+            Map<String, Object> leaf = new TreeMap<>(members);
+            if (!opening.lines().isEmpty()) {
+                leaf.put("commitment", opening.commitment());
+            }
+            return new UnsignedRecord(
+                    id,
+                    (String) members.get("time"),
+                    new String(CanonicalJson.write(leaf), StandardCharsets.UTF_8),
+                    opening,
+                    rows);
+        });
+    }
+
+    /**
+     * Puts this node's name and signature on another organisation's confidential record. Its leaf would otherwise tell
+     * everyone which organisation has a case. The organisations' signatures do not cover these members.
+     */
+    LedgerEntry relabel(LedgerEntry submitted, long term) {
+        if (!RecordOpening.isConfidential(submitted.publicPart())) {
+            return submitted;
+        }
+        Map<String, Object> members = new TreeMap<>();
+        JsonCodec.parse(submitted.publicPart()).forEachEntry((name, value) -> members.put(name, ParsedRecord.toValue(value)));
+        members.remove("signature");
+        members.putAll(Map.of("node", node, "term", term));
+        return new LedgerEntry(submitted.id(), serialize(members), submitted.privatePart());
     }
 
     /** @throws LedgerException.TooLarge if witnesses would refuse to inflate the result */

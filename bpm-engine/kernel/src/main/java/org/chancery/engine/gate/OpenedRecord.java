@@ -126,8 +126,13 @@ public final class OpenedRecord extends ParsedRecord {
     }
 
     /** Returns the signature that the record carries, without verifying it. */
-    public Optional<MemberSignature> signature() {
-        return MemberSignature.find(leaf, opening);
+    public Optional<MemberSignature> signature(MemberSignature.Role role) {
+        return MemberSignature.find(leaf, opening, role);
+    }
+
+    /** Returns the organisation that claims to have executed it; empty unless the ledger is shared. */
+    public String executor() {
+        return header().path("executor").asString("");
     }
 
     /** Returns what a member must sign for this record. */

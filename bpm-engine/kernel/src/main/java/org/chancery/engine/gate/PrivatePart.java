@@ -79,7 +79,7 @@ public record PrivatePart(
     }
 
     /** Returns the oldest schema version that can hold the rows, for each module that has any. */
-    Map<String, Integer> versions() {
+    public Map<String, Integer> versions() {
         return Stream.concat(imagesWithHistory(), Stream.concat(restored.stream(), flatten(archived)))
                 .collect(Collectors.toMap(image -> image.table().id().module(), RowImage::version, Math::max));
     }

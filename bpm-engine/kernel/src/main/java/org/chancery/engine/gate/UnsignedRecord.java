@@ -9,7 +9,7 @@ import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.RecordOpening;
 
 /**
- * A user's record as the leader shows it to the organisation that must sign it.
+ * A record as its executor shows it to the organisations that must sign it.
  *
  * @param leaf its public part. That of a confidential record has no {@code private} hash yet.
  * @param rows the plaintext of its private part, without the opening

@@ -1,4 +1,5 @@
 package org.chancery.engine.operaton;
+import org.operaton.bpm.engine.OptimisticLockingException;
 
 import java.util.Optional;
 import org.chancery.engine.api.EngineException;
@@ -13,7 +14,7 @@ import org.operaton.bpm.engine.impl.jobexecutor.FailedJobCommandFactory;
  * it stays locked until the gate reopens and releases all locks. An attempt to fire a timer early is not a failure
  * either.
  *
- * <p>A record that can never be written, because it is too large or has unstorable content, does fail the job. Stored
+ * <p>A record that can never be written, because it is too large, invalid or has unstorable content, does fail the job. Stored
  * failures contain no personal data; see {@link RedactedException}.
  */
 final class GateAwareFailedJobFactory implements FailedJobCommandFactory {
@@ -22,6 +23,10 @@ final class GateAwareFailedJobFactory implements FailedJobCommandFactory {
 
     @Override
     public Command<Object> getCommand(String jobId, Throwable exception) {
+        if (CommitRejectedException.findReason(exception).map(Throwable::getCause).orElse(null)
+                instanceof OptimisticLockingException conflict) {
+            return delegate.getCommand(jobId, conflict); // unlocks the job, and keeps its retries
+        }
         return findRejection(exception)
                 .<Command<Object>>map(reason -> context -> {
                     throw reason;
@@ -33,6 +38,7 @@ final class GateAwareFailedJobFactory implements FailedJobCommandFactory {
         return CommitRejectedException.findReason(exception)
                 .filter(reason -> !(reason instanceof EngineException.Failed))
                 .filter(reason -> !(reason instanceof EngineException.InvalidInput))
+                .filter(reason -> !reason.code().startsWith("consortium."))
                 .or(() -> findNotDueRejection(exception))
                 .or(() -> DatabaseOutageClassifier.classify(exception));
     }

@@ -1,4 +1,7 @@
 package org.chancery.engine.recovery;
+import java.util.function.Supplier;
+import org.chancery.engine.spi.cases.OwnedRows;
+import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,13 +21,15 @@ final class GateStateNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(GateStateNotifier.class);
 
     private final GatedDataSource gated;
+    private final Supplier<MemberScope> scope;
     private volatile RecoveryCoordinator.GateListener listener;
     private boolean notifiedOpen;
     private boolean staleLocks;
     private Optional<Thread> closing = Optional.empty();
 
-    GateStateNotifier(GatedDataSource gated) {
+    GateStateNotifier(GatedDataSource gated, Supplier<MemberScope> scope) {
         this.gated = gated;
+        this.scope = scope;
     }
 
     /** Sets the listener, which is notified from the next iteration on. */
@@ -63,6 +68,14 @@ final class GateStateNotifier {
         }
     }
 
+    /** Like {@link #notifyOpened}, for a standby that submits its organisation's records. */
+    void notifySubmitting() {
+        if (listener != null) {
+            staleLocks |= !notifiedOpen;
+            notifyOpened();
+        }
+    }
+
     /** Notifies that the gate is closed, on a separate thread. */
     void notifyClosed() {
         if (notifiedOpen) {
@@ -76,7 +89,7 @@ final class GateStateNotifier {
         try (Connection connection = gated.getConnection()) {
             connection.setAutoCommit(false);
             try (PreparedStatement release = connection.prepareStatement("update ACT_RU_JOB set LOCK_OWNER_ = null,"
-                    + " LOCK_EXP_TIME_ = null where LOCK_OWNER_ is not null or LOCK_EXP_TIME_ is not null")) {
+                    + " LOCK_EXP_TIME_ = null where (LOCK_OWNER_ is not null or LOCK_EXP_TIME_ is not null)" + OwnedRows.andJob(scope.get()))) {
                 release.executeUpdate();
             }
             connection.commit();

@@ -1,4 +1,6 @@
 package org.chancery.engine.recovery;
+import java.util.UUID;
+import java.util.function.Consumer;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,12 +34,18 @@ final class LeafReplayer {
     private final GatedSchema schema;
     private final AppliedLeafSet applied;
     private volatile boolean stopped;
+    private Consumer<UUID> awaitLocalCommit = _ -> {};
 
     LeafReplayer(Ledger ledger, DataSource database, GatedSchema schema, AppliedLeafSet applied) {
         this.ledger = ledger;
         this.database = database;
         this.schema = schema;
         this.applied = applied;
+    }
+
+    /** @param await returns once no transaction of this node can still commit the record itself */
+    void setLocalCommits(Consumer<UUID> await) {
+        awaitLocalCommit = await;
     }
 
     /**
@@ -53,6 +61,7 @@ final class LeafReplayer {
             if (page.isEmpty()) {
                 throw new IllegalStateException("the ledger holds fewer than " + size + " leaves");
             }
+            page.forEach(leaf -> awaitLocalCommit.accept(leaf.id()));
             apply(page.stream().filter(leaf -> !applied.contains(leaf.index())).toList(), touched);
         }
         return touched;

@@ -47,7 +47,7 @@ public final class RecoveryCoordinator implements AutoCloseable {
         /** Called on the coordinator's thread after replay changed these tables (upper case). */
         void onReplayed(Set<String> tables);
 
-        /** Called on the coordinator's thread once the gate is open and {@link #onClosed} has returned. */
+        /** Called on the coordinator's thread once the gate is writable and {@link #onClosed} has returned. */
         void onOpened();
 
         /** Called when the gate closes, on a separate thread, so it may wait for running jobs. */
@@ -94,9 +94,10 @@ public final class RecoveryCoordinator implements AutoCloseable {
         this.candidacy = new LeadershipCandidacy(ledger);
         this.gate = gate;
         this.ledger = ledger;
-        this.notifier = new GateStateNotifier(new GatedDataSource(database, gate));
+        this.notifier = new GateStateNotifier(new GatedDataSource(database, gate), gate::memberScope);
         this.ledgerIdentity = new LedgerIdentityCheck(ledger, database, gate.appliedLeaves());
         this.replay = new LeafReplayer(ledger, database, gate.schema(), gate.appliedLeaves());
+        replay.setLocalCommits(gate.submitted()::await);
         this.databaseIdentity = new DatabaseIdentityCheck(database, gate.appliedLeaves(), gate.schema());
         this.thread = DaemonThreads.named("gate-recovery").unstarted(this::runLoop);
     }
@@ -213,7 +214,7 @@ public final class RecoveryCoordinator implements AutoCloseable {
                 wake.drainPermits();
             } catch (LedgerDivergenceException e) {
                 divergence = e;
-                standby = false;
+                setStandby(false);
                 gate.closePermanently();
                 LOG.error("{}", e.getMessage());
                 candidacy.stepDown();
@@ -228,7 +229,7 @@ public final class RecoveryCoordinator implements AutoCloseable {
     }
 
     private void handleFailure(Throwable e) {
-        standby = false;
+        setStandby(false);
         if (failure == null) {
             failingSince = System.nanoTime();
         }
@@ -263,14 +264,16 @@ public final class RecoveryCoordinator implements AutoCloseable {
             }
             gate.close();
         }
-        notifier.notifyClosed();
+        if (!gate.isSubmitting()) {
+ notifier.notifyClosed();
+}
         if (!databaseIdentity.verify()) {
             candidacy.stepDown(); // step down now: in-flight commits may block for a minute
         }
         gate.awaitIdle();
         databaseIdentity.invalidate(); // recheck: a commit that just ended may have lost its connection
         if (!databaseIdentity.verify()) {
-            standby = false;
+            setStandby(false);
             candidacy.stepDown();
             databaseIdentity.reconnect();
         }
@@ -280,14 +283,33 @@ public final class RecoveryCoordinator implements AutoCloseable {
         ledgerIdentity.verify();
         ledgerSize = ledger.head().size();
         catchUp(ledgerSize);
-        quiescedTasks.runAll();
+        runQuiescedTasks();
         Optional<Long> term = ledger.writableTerm();
-        standby = term.isEmpty() && gate.isAnotherNodeLeader() && !isAheadOfLedger();
+        setStandby(term.isEmpty() && gate.isAnotherNodeLeader() && !isAheadOfLedger());
         boolean awaitsHandover = candidacy.awaitsHandover(term.isPresent());
         if (standby || term.isPresent() && !diskSpace) {
             serving.countDown(); // serve reads with the gate closed
+            if (gate.isSubmitting()) {
+                notifier.notifySubmitting();
+            }
         } else if (term.isPresent() && !stopped && !awaitsHandover) {
+            notifier.notifyClosed();
             openGate(term.get());
+        }
+    }
+
+    private void setStandby(boolean caughtUp) {
+        standby = caughtUp;
+        gate.setStandby(caughtUp);
+    }
+
+    private void runQuiescedTasks() throws SQLException {
+        if (!quiescedTasks.isEmpty()) {
+            gate.submitted().exclude(() -> {
+                notifier.notifyReplayed(replay.replayTo(gate.appliedLeaves().upperBound()));
+                quiescedTasks.runAll();
+                return null;
+            });
         }
     }
 

@@ -129,10 +129,21 @@ public final class SchemaInstaller {
 
     /** Returns the tables of all installed modules. It creates them in memory, which is slow. */
     public GatedSchema loadInstalledSchema() {
+        return inspectInstalledSchema(GatedSchema::load);
+    }
+
+    /** Reads something from a database. */
+    @FunctionalInterface
+    public interface Inspection<T> {
+        T read(Connection database) throws SQLException;
+    }
+
+    /** Runs an inspection on a new H2 database with the tables of all installed modules. */
+    public <T> T inspectInstalledSchema(Inspection<T> inspection) {
         try (HikariDataSource scratch = H2ConnectionPool.inMemory();
                 Connection fresh = scratch.getConnection()) {
             create(fresh, SchemaModules.installedVersions());
-            return GatedSchema.load(fresh);
+            return inspection.read(fresh);
         } catch (SQLException e) {
             throw new IllegalStateException("cannot create the schema in memory", e);
         }

@@ -25,10 +25,20 @@ public record RowImage(TableDefinition table, Change change, Object[] key, int[]
         return new RowImage(table, Change.DELETE, key, NO_COLUMNS, NO_VALUES);
     }
 
+    /** Returns an update that changes nothing, but locks the row. */
+    public static RowImage lock(TableDefinition table, Object[] key) {
+        return new RowImage(table, Change.UPDATE, key, new int[] {table.key().getFirst()}, new Object[] {key[0]});
+    }
+
     /** @param values the values of all columns */
     public static RowImage insert(TableDefinition table, Object[] values) {
         return new RowImage(
                 table, Change.INSERT, CanonicalRowCodec.keyOf(table, values), table.columnIndexes(), values);
+    }
+
+    /** Returns whether it is the result of {@link #lock}. */
+    public boolean isLock() {
+        return change == Change.UPDATE && columns.length == 1 && table.key().contains(columns[0]);
     }
 
     /** Returns the value written to a column, or {@code null} if it was set to NULL or not written. */

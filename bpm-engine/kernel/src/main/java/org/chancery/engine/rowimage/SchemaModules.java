@@ -1,4 +1,8 @@
 package org.chancery.engine.rowimage;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -68,6 +72,20 @@ public final class SchemaModules {
     /** Returns the statements of a module's {@code projection.sql}, which create its tables in the case projection. */
     public static List<String> projectionStatements(String module) {
         return SqlScript.read(DIRECTORY + module + "/projection.sql").orElse(List.of());
+    }
+
+    /** Returns the lines of a module's {@code owners.txt}, without comments. They say who may change its rows on a shared ledger. */
+    public static List<String> ownerLines(String module) {
+        try (InputStream file = SchemaModules.class.getClassLoader().getResourceAsStream(DIRECTORY + module + "/owners.txt")) {
+            return file == null
+                    ? List.of()
+                    : new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                            .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the module that owns a table, given its name in upper case. */

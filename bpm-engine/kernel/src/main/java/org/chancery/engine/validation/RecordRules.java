@@ -1,12 +1,13 @@
 package org.chancery.engine.validation;
+import java.util.stream.Stream;
 
-import static org.chancery.engine.validation.InvalidRecordException.require;
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.api.Actor;
 import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
@@ -15,6 +16,7 @@ import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.MemberSignature;
+import org.chancery.ledger.MemberSignature.Role;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.Violation.Rule;
 import tools.jackson.databind.JsonNode;
@@ -29,11 +31,37 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
     private static final Set<String> SHARED_EVENTS =
             Set.of("deployed", "modified", "migrated", "moved", "edited", "restarted");
 
-    void check(Leaf leaf, OpenedRecord record) throws InvalidRecordException {
+    /**
+     * Checks that the record's parts belong together, and that its executor has signed them.
+     *
+     * @return that organisation; empty unless the ledger is shared, and the record changes rows or has events
+     */
+    Optional<String> authenticate(Leaf leaf, OpenedRecord record) throws InvalidRecordException {
         checkForm(leaf, record);
+        if (!roster.isShared() || isEmpty(leaf, record)) {
+            return Optional.empty();
+        }
+        Role role = record.signature(Role.EXECUTOR).isPresent() ? Role.EXECUTOR : Role.USER;
+        require(
+                verify(record, role).name().equals(record.executor()),
+                Rule.SIGNATURE,
+                "the organisation that has executed it has not signed it");
+        return Optional.of(record.executor());
+    }
+
+    /** The leader itself writes barriers, and the records of log keys, which officers authorise. */
+    private static boolean isEmpty(Leaf leaf, OpenedRecord record) {
+        boolean ofLogKeys = record.header().path("kind").asString("").equals("log-key");
+        return leaf.privatePart().length == 0
+                && Stream.of("case", "actor", "executor").noneMatch(record.header()::has)
+                && record.transitions().stream()
+                        .allMatch(event -> ofLogKeys && event.type().startsWith("key-") && !event.members().has("case"));
+    }
+
+    void check(OpenedRecord record) throws InvalidRecordException {
         checkCases(record);
         if (record.header().has("actor") || record.part().actor().isPresent()) {
-            checkSigner(record);
+            checkUser(record);
         }
         if (roster.isShared()) {
             checkNoSharedChange(record);
@@ -82,9 +110,9 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
         require(named.equals(names), Rule.FORMAT, "its events and its private part name different cases");
     }
 
-    private void checkSigner(OpenedRecord record) throws InvalidRecordException {
-        MemberSignature signature = record.signature()
-                .orElseThrow(() -> new InvalidRecordException(Rule.SIGNATURE, "it names a user, but is not signed"));
+    private MemberRoster.Member verify(OpenedRecord record, Role role) throws InvalidRecordException {
+        MemberSignature signature =
+                record.signature(role).orElseThrow(() -> new InvalidRecordException(Rule.SIGNATURE, "it is not signed"));
         MemberRoster.Member signer = signature
                 .verify(roster)
                 .orElseThrow(() -> new InvalidRecordException(
@@ -93,6 +121,13 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
                 signature.claims().equals(record.claims(roster.log(), signer.name())),
                 Rule.SIGNATURE,
                 signer.name() + " has signed something else");
+        return signer;
+    }
+
+    private void checkUser(OpenedRecord record) throws InvalidRecordException {
+        boolean authenticated = roster.isShared() && record.signature(Role.EXECUTOR).isEmpty();
+        MemberRoster.Member signer =
+                authenticated ? roster.findByName(record.executor()).orElseThrow() : verify(record, Role.USER);
         require(
                 signer.departments().contains(record.actor("org")),
                 Rule.AUTHORITY,
@@ -106,11 +141,13 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
                 Rule.FORMAT,
                 "its events and its private part name different users");
         require(
-                !roster.isShared()
-                        || signer.departments().contains(Actor.PUBLIC)
-                        || !record.header().path("actor").has("agent") && !index.isByParticipant(record),
+                !record.header().path("actor").has("agent") || signer.equals(roster.portal()),
                 Rule.AUTHORITY,
-                signer.name() + " has signed for an applicant or a party");
+                signer.name() + " has signed for an agent");
+        require(
+                !record.has("filed-on-behalf") || signer.equals(roster.portal()) || signer.name().equals(record.executor()) || !roster.isShared(),
+                Rule.AUTHORITY,
+                signer.name() + " has applied for a citizen to another organisation");
     }
 
     private void checkNoSharedChange(OpenedRecord record) throws InvalidRecordException {
@@ -121,14 +158,6 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
                     !SHARED_EVENTS.contains(event.type()) && !addsShard,
                     Rule.SHARED_CHANGE,
                     "it has the event " + event.type());
-        }
-        for (RowImage row : record.part().changes()) {
-            String table = row.table().name();
-            require(
-                    !table.startsWith("ACT_RE_")
-                            && !(table.equals("ACT_GE_BYTEARRAY") && index.isDeployedResource(row)),
-                    Rule.SHARED_CHANGE,
-                    "it changes a deployed model");
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.chancery.engine.validation;
 
-import static org.chancery.engine.validation.InvalidRecordException.require;
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import org.chancery.engine.conformance.CommitConformance;
 import org.chancery.engine.conformance.DisclosedValues;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
@@ -30,7 +30,8 @@ import org.chancery.ledger.Violation;
 import org.chancery.ledger.Violation.Rule;
 
 /**
- * Validates the engine's records: first by the {@link RecordRules}, then by replaying their events on their models. It
+ * Validates the engine's records: first by the {@link RecordRules} and, on a shared ledger, the {@link RowValidator}, and
+ * then by replaying their events on their models. It
  * reads only the log, never a database or a clock. See {@code docs/reference/consortium.md}.
  */
 public final class RecordValidator implements EntryValidator {
@@ -41,6 +42,7 @@ public final class RecordValidator implements EntryValidator {
     private static final String SNAPSHOT = "validator snapshot";
     private static final String POSITION = "validator position";
 
+    private final MemberRoster roster;
     private final GroupCipher cipher;
     private final LongFunction<Optional<Leaf>> leaves;
     private final ValidatorStateFile state;
@@ -50,28 +52,24 @@ public final class RecordValidator implements EntryValidator {
     /** Makes this validator available to the ledger. */
     public static final class Provider implements EntryValidator.Factory {
 
-        /** Includes the features that this node does not list, so that a verdict does not depend on settings. */
-        private static final class Installed {
-            static final GatedSchema SCHEMA = new SchemaInstaller().loadInstalledSchema();
-        }
-
         @Override
         public boolean supports(int rules) {
             return rules == RULES;
         }
 
         @Override
-        public EntryValidator open(Path directory, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
-            return new RecordValidator(directory, cipher, leaves);
+        public EntryValidator open(Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
+            return new RecordValidator(directory, roster, cipher, leaves);
         }
     }
 
-    private final GatedSchema schema = Provider.Installed.SCHEMA;
+    private final GatedSchema schema = InstalledSchema.INSTANCE.tables();
 
-    private RecordValidator(Path directory, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
+    private RecordValidator(Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
+        this.roster = roster;
         this.cipher = cipher;
         this.leaves = leaves;
-        state = new ValidatorStateFile(directory.resolve("state.sqlite"));
+        state = new ValidatorStateFile(directory.resolve("validator.sqlite"));
         index = new RecordIndex(state);
         boolean current = state.get(POSITION)
                 .map(saved -> new String(saved, StandardCharsets.UTF_8))
@@ -88,7 +86,7 @@ public final class RecordValidator implements EntryValidator {
     private Optional<String> describePosition(long size) {
         return leaves.apply(size - 1)
                 .flatMap(last -> CommitConformance.version()
-                        .map(code -> size + " " + RecordDigests.hash(last.publicPart()) + " " + code));
+                        .map(code -> size + " " + RecordDigests.hash(last.publicPart()) + " " + code + (roster.isShared() ? " with rows" : "")));
     }
 
     private CommitConformance restoreChecker() {
@@ -133,56 +131,76 @@ public final class RecordValidator implements EntryValidator {
     @Override
     public void replay(Leaf leaf) {
         OpenedRecord record = readAccepted(leaf.index());
-        add(record, disclose(record));
+        add(new CheckedRecord(record, disclose(record), applyRows(leaf, record)));
+    }
+
+    /** A sole organisation owns all rows, so it keeps no copy of them. */
+    private Optional<RowValidator> applyRows(Leaf leaf, OpenedRecord record) {
+        return roster.isShared() ? Optional.of(new RowValidator(state, index, roster, leaf, record)) : Optional.empty();
     }
 
     @Override
-    public Optional<Violation> precheck(Leaf candidate, MemberRoster roster) {
-        try {
-            checkRules(candidate, roster);
-            return Optional.empty();
-        } catch (InvalidRecordException e) {
-            return Optional.of(e.violation());
-        }
+    public Optional<Violation> precheck(Leaf candidate) {
+        return findViolation(candidate, false);
     }
 
     @Override
-    public Optional<Violation> validate(Leaf candidate, MemberRoster roster) {
-        try {
-            checkEvents(checkRules(candidate, roster));
-            return Optional.empty();
-        } catch (InvalidRecordException e) {
-            return Optional.of(e.violation());
-        }
+    public Optional<Violation> validate(Leaf candidate) {
+        return findViolation(candidate, true);
     }
 
-    /** A record with the variables that its rows hold. */
-    private record DisclosedRecord(OpenedRecord record, DisclosedValues values) {}
+    /** A record with the variables that its rows hold, and with its changes to the rows. */
+    private record CheckedRecord(OpenedRecord record, DisclosedValues values, Optional<RowValidator> rows) {}
 
-    private DisclosedRecord checkRules(Leaf candidate, MemberRoster roster) throws InvalidRecordException {
+    private Optional<Violation> findViolation(Leaf candidate, boolean accept) {
+        Optional<String> executor = Optional.empty();
         try {
-            OpenedRecord record = open(candidate, plain -> PrivatePart.decodeUntrusted(plain, schema));
-            new RecordRules(index, roster).check(candidate, record);
-            List<CommittedValue> values = record.committedValues(index.firstSalt(record));
-            for (CommittedValue value : values) {
-                require(
-                        value.opened().isPresent()
-                                || !isCaseData(record.transitions().get(value.transition())),
-                        Rule.VALUES,
-                        "its rows do not hold the committed value of " + value.name());
+            RecordRules rules = new RecordRules(index, roster);
+            OpenedRecord record = guard(() -> open(candidate, plain -> PrivatePart.decodeUntrusted(plain, schema)));
+            executor = guard(() -> rules.authenticate(candidate, record));
+            CheckedRecord checked = guard(() -> checkRules(rules, candidate, record));
+            if (accept) {
+                checkEvents(checked);
             }
-            return new DisclosedRecord(record, disclose(record, values));
-        } catch (RuntimeException malformed) {
+            return Optional.empty();
+        } catch (InvalidRecordException e) {
+            return Optional.of(new Violation(e.violation().rule(), e.violation().detail(), executor));
+        }
+    }
+
+    private CheckedRecord checkRules(RecordRules rules, Leaf candidate, OpenedRecord record) throws InvalidRecordException {
+        rules.check(record);
+        List<CommittedValue> values = record.committedValues(index.firstSalt(record));
+        for (CommittedValue value : values) {
+            require(
+                    value.opened().isPresent() || !isCaseData(record.transitions().get(value.transition())),
+                    Rule.VALUES,
+                    "its rows do not hold the committed value of " + value.name());
+        }
+        Optional<RowValidator> rows = applyRows(candidate, record);
+        if (rows.isPresent() && !record.executor().isEmpty()) {
+            rows.get().check();
+            CaseRowRules.check(record, values, rows.get(), index, checker);
+        }
+        return new CheckedRecord(record, disclose(record, values), rows);
+    }
+
+    private interface Check<T> {
+        T run() throws InvalidRecordException;
+    }
+
+    /** Runs a check that may fail in any way on a malformed record. */
+    private <T> T guard(Check<T> check) throws InvalidRecordException {
+        try {
+            return check.run();
+        } catch (RuntimeException | StackOverflowError malformed) {
             state.requireHealthy();
             // Other messages may quote the record.
             boolean plain = malformed instanceof LedgerException.Unreadable
                     || malformed.getClass() == IllegalArgumentException.class;
             throw new InvalidRecordException(
                     Rule.FORMAT,
-                    "it cannot be read: "
-                            + (plain
-                                    ? malformed.getMessage()
-                                    : malformed.getClass().getSimpleName()));
+                    "it cannot be read: " + (plain ? malformed.getMessage() : malformed.getClass().getSimpleName()));
         }
     }
 
@@ -190,9 +208,9 @@ public final class RecordValidator implements EntryValidator {
         return event.type().equals("variable") || event.type().equals("entered");
     }
 
-    private void checkEvents(DisclosedRecord checked) throws InvalidRecordException {
+    private void checkEvents(CheckedRecord checked) throws InvalidRecordException {
         try {
-            CommitConformance.Result result = add(checked.record(), checked.values());
+            CommitConformance.Result result = add(checked);
             require(
                     result.objection().isEmpty(),
                     Rule.EVENTS,
@@ -220,10 +238,11 @@ public final class RecordValidator implements EntryValidator {
         checker = restoreChecker();
     }
 
-    private CommitConformance.Result add(OpenedRecord record, DisclosedValues values) {
-        index.add(record);
+    private CommitConformance.Result add(CheckedRecord checked) {
+        index.add(checked.record());
+        checked.rows().ifPresent(RowValidator::store);
         try {
-            CommitConformance.Result result = checker.read(record.json(), values);
+            CommitConformance.Result result = checker.read(checked.record().json(), checked.values());
             state.requireHealthy();
             return result;
         } catch (CheckerStateStore.StateMismatchException e) {

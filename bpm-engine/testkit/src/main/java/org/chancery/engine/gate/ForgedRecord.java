@@ -1,4 +1,8 @@
 package org.chancery.engine.gate;
+import java.util.Map;
+import java.util.ArrayList;
+import org.chancery.engine.rowimage.TableDefinition;
+import java.util.HashMap;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +26,7 @@ import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.RecordOpening;
 
 /**
- * A record in the hands of a lying leader, which has the group key and so can rewrite all its parts. Each method changes
+ * A record in the hands of a lying member, which has the group key and so can rewrite all its parts. Each method changes
  * only what it names, and {@link #entry} makes the hashes fit. Immutable.
  */
 public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpening opening, byte[] rows) {
@@ -34,7 +38,7 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
         return of(cipher, entry.id(), entry.publicPart(), plain);
     }
 
-    /** Reads a leader's request for a signature. */
+    /** Reads an executor's request for a signature. */
     public static ForgedRecord ofRequest(GroupCipher cipher, byte[] request) {
         int end = Integer.BYTES + ByteBuffer.wrap(request).getInt();
         return of(
@@ -120,18 +124,50 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
     }
 
     public ForgedRecord withRows(List<RowImage> added) {
+        return withImages(images -> Stream.concat(images, added.stream()));
+    }
+
+    /** Leaves out all rows and all history. */
+    public ForgedRecord withoutRows() {
         PrivatePart old = part();
-        List<RowImage> images =
-                Stream.concat(old.images().stream(), added.stream()).toList();
+        return with(new PrivatePart(old.cases(), old.actor(), old.seed(), old.withheld(), List.of()));
+    }
+
+    /** Leaves out all changes of a table. */
+    public ForgedRecord withoutRows(String table) {
+        return withImages(images -> images.filter(row -> !row.table().name().equals(table)));
+    }
+
+    public ForgedRecord withImages(UnaryOperator<Stream<RowImage>> change) {
+        PrivatePart old = part();
         return with(new PrivatePart(
                 old.cases(),
                 old.actor(),
                 old.seed(),
                 old.withheld(),
-                images,
+                change.apply(old.images().stream()).toList(),
                 old.restored(),
                 old.archived(),
                 old.history()));
+    }
+
+    /** Returns an insert, or an update of the columns besides the key. */
+    public static RowImage row(RowImage.Change change, String tableName, Map<String, ?> values) {
+        TableDefinition table = SCHEMA.require(tableName);
+        Object[] all = table.columns().stream()
+                .map(column -> column.kind().normalise(values.get(column.name())))
+                .toArray();
+        RowImage insert = RowImage.insert(table, all);
+        int[] written = values.keySet().stream()
+                .mapToInt(table::indexOf)
+                .filter(column -> !table.key().contains(column))
+                .toArray();
+        return switch (change) {
+            case INSERT -> insert;
+            case DELETE -> RowImage.delete(table, insert.key());
+            case UPDATE ->
+                new RowImage(table, change, insert.key(), written, Arrays.stream(written).mapToObj(i -> all[i]).toArray());
+        };
     }
 
     /** Changes a column in every row and history row of a table that writes a value to it. */
@@ -149,20 +185,41 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
         return with(part);
     }
 
-    /** Removes any signature. */
-    public ForgedRecord unsigned() {
-        return MemberSignature.find(leaf, opening).isPresent() ? replace("\"jws\":\"[^\"]*\",", "") : this;
+    /** Adds what a node of a shared ledger says about a record that it has executed. */
+    public ForgedRecord executedBy(String member, long base) {
+        String members = "\"base\":" + base + ",\"executor\":\"" + member + "\"";
+        String text = opening.lines().isEmpty() ? leaf : opening.lines().getFirst();
+        if (text.contains("\"executor\":")) {
+            return withHeader(text.replaceFirst("\"base\":\\d+", "\"base\":" + base)
+                    .replaceFirst("\"executor\":\"[^\"]*\"", "\"executor\":\"" + member + "\""));
+        }
+        return withHeader(text.endsWith("{}")
+                ? text.replace("{}", "{" + members + "}")
+                : text.replaceFirst("}$", "," + members + "}"));
     }
 
-    /** Puts this JWS in place of any signature. */
-    public ForgedRecord withSignature(String jws) {
-        return unsigned().replace("(\\{\"actor\":\\{(\"agent\":\"[^\"]*\",)?)", "$1\"jws\":\"" + jws + "\",");
+    private ForgedRecord withHeader(String text) {
+        if (opening.lines().isEmpty()) {
+            return new ForgedRecord(cipher, id, text, opening, rows);
+        }
+        List<String> lines = new ArrayList<>(opening.lines());
+        lines.set(0, text);
+        return new ForgedRecord(cipher, id, leaf, new RecordOpening(lines), rows);
     }
 
-    public ForgedRecord signed(String log, String member, Function<MemberSignature.Claims, MemberSignature> key) {
-        ForgedRecord unsigned = unsigned();
-        return unsigned.withSignature(
-                key.apply(unsigned.toUnsigned().claims(log, member)).jws());
+    /** Puts a signature in place of any that has this role. */
+    public ForgedRecord withSignature(MemberSignature.Role role, MemberSignature signature) {
+        Map<MemberSignature.Role, MemberSignature> all = new HashMap<>();
+        for (MemberSignature.Role other : MemberSignature.Role.values()) {
+            MemberSignature.find(leaf, opening, other).ifPresent(found -> all.put(other, found));
+        }
+        all.put(role, signature);
+        return withHeader(MemberSignature.replace(opening.lines().isEmpty() ? leaf : opening.lines().getFirst(), all));
+    }
+
+    public ForgedRecord signed(
+            MemberSignature.Role role, String log, String member, Function<MemberSignature.Claims, MemberSignature> key) {
+        return withSignature(role, key.apply(toUnsigned().claims(log, member)));
     }
 
     /** Returns what the leader would send to the user's organisation. */
@@ -180,7 +237,7 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
                 : leaf.replaceFirst("\"commitment\":\"[^\"]*\"", "\"commitment\":\"" + opening.commitment() + "\"");
     }
 
-    /** Encrypts the private part. Since that changes a public record's leaf, sign such a record by {@link #signedEntry}. */
+    /** Encrypts the private part. That changes a public record's leaf, so sign such a record by {@link #signedEntry}. */
     public LedgerEntry entry() {
         byte[] encrypted = rows.length == 0
                 ? rows
@@ -190,15 +247,13 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
         return new LedgerEntry(id, text.getBytes(StandardCharsets.UTF_8), encrypted);
     }
 
-    /** Returns the entry with a valid signature of this member. */
-    public LedgerEntry signedEntry(String log, String member, Function<MemberSignature.Claims, MemberSignature> key) {
+    /** Returns the entry of the record after these signatures were added to it. */
+    public LedgerEntry signedEntry(UnaryOperator<ForgedRecord> sign) {
         if (!opening.lines().isEmpty()) {
-            return signed(log, member, key).entry();
+            return sign.apply(this).entry();
         }
         LedgerEntry encrypted = entry();
         return new LedgerEntry(
-                id,
-                of(cipher, encrypted).signed(log, member, key).leaf.getBytes(StandardCharsets.UTF_8),
-                encrypted.privatePart());
+                id, sign.apply(of(cipher, encrypted)).leaf.getBytes(StandardCharsets.UTF_8), encrypted.privatePart());
     }
 }

@@ -1,4 +1,6 @@
 package org.chancery.engine.cluster;
+import org.chancery.engine.command.ServiceInvoker;
+import java.util.function.BooleanSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -81,7 +83,7 @@ class LeaderForwarderTest {
             });
 
     private final IdempotentCommandExecutor leader =
-            new IdempotentCommandExecutor(services(tasks), services(tasks), ledger, () -> open);
+            newExecutor(services(tasks), services(tasks), ledger, () -> open);
 
     private static ServiceRegistry services(UserTaskService tasks) {
         ServiceRegistry registry = new ServiceRegistry();
@@ -123,7 +125,16 @@ class LeaderForwarderTest {
 
     private LeaderForwarder forwarder(Standby members, Replay replay) {
         return new LeaderForwarder(
-                services(tasks), services(tasks), ledger, members, () -> open, replay, new CommandSigner(ledger));
+                services(tasks), services(tasks), ledger, members, () -> open, replay, new CommandSigner(ledger), router(ledger));
+    }
+
+    private static IdempotentCommandExecutor newExecutor(
+            ServiceRegistry registry, ServiceInvoker next, Ledger ledger, BooleanSupplier open) {
+        return new IdempotentCommandExecutor(registry, next, ledger, open, router(ledger), () -> true);
+    }
+
+    private static CommandRouter router(Ledger ledger) {
+        return new CommandRouter(ledger, _ -> Optional.empty(), _ -> Optional.empty());
     }
 
     private static CommandCodec.Response decode(byte[] response) {
@@ -131,6 +142,11 @@ class LeaderForwarderTest {
     }
 
     private record Replay(boolean hasDiverged, boolean keepsUp) implements LeaderForwarder.Replay {
+        @Override
+        public boolean catchUp() {
+            return keepsUp;
+        }
+
         @Override
         public boolean await(long size) {
             return keepsUp;
@@ -227,7 +243,7 @@ class LeaderForwarderTest {
     @Test
     void leaderThatLacksACommandRejectsItOnlyIfItWasNotCommitted() {
         ServiceRegistry none = new ServiceRegistry();
-        IdempotentCommandExecutor older = new IdempotentCommandExecutor(none, none, ledger, () -> true);
+        IdempotentCommandExecutor older = newExecutor(none, none, ledger, () -> true);
         byte[] request = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM);
         assertThatThrownBy(() -> decode(older.handleRequest(request))).hasMessageContaining("nodes.other-release");
 
@@ -291,7 +307,7 @@ class LeaderForwarderTest {
         failure = () -> stopsAt.equals("append") ? new EngineException.Failed("in the engine", stop.get()) : null;
         Standby members = new Standby();
         members.connections.add(
-                new IdempotentCommandExecutor(services(tasks), services(tasks), stopping, () -> true)::handleRequest);
+                newExecutor(services(tasks), services(tasks), stopping, () -> true)::handleRequest);
         members.connections.add(payload -> {
             ledger.quorum(true);
             return leader.handleRequest(payload);
@@ -315,7 +331,7 @@ class LeaderForwarderTest {
                 });
         ledger.members(new Standby());
         IdempotentCommandExecutor partitioned =
-                new IdempotentCommandExecutor(services(reading), services(reading), ledger, () -> true);
+                newExecutor(services(reading), services(reading), ledger, () -> true);
 
         assertThatThrownBy(() -> partitioned.execute(UUID.randomUUID(), () -> CLAIM, true))
                 .isInstanceOf(EngineException.NotCurrent.class);

@@ -102,7 +102,7 @@ class RandomModelsTest {
                 }
             }
             oracle.assertSameHistory();
-            failures.addAll(ValidatingMember.findViolations(office.ledger, directory));
+            failures.addAll(ValidatingMember.findViolations(office.ledger, directory, Set.of()));
             assertThat(office.node.integrity().check(Duration.ofMinutes(5)).hasDifferences())
                     .as("integrity alarm")
                     .isFalse();

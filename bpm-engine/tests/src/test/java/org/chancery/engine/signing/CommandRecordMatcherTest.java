@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A lying leader asks an organisation to sign a record that is valid, but is not what its user has asked for (I14). */
+/** The lying owner of a service asks an organisation to sign a record that is valid, but is not what its user has asked for (I14). */
 class CommandRecordMatcherTest {
 
     private static final Map<String, Object> ASK_FOR_MORE =

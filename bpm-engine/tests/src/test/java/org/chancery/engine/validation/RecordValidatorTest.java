@@ -23,6 +23,8 @@ import org.chancery.engine.gate.ForgedRecord;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.MemberSignature;
+import org.chancery.ledger.MemberSignature.Role;
+import org.chancery.engine.rowimage.RowImage.Change;
 import org.chancery.ledger.Violation;
 import org.chancery.ledger.Violation.Rule;
 import org.junit.jupiter.api.AfterEach;
@@ -31,14 +33,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The organisation {@code police} leads and lies (I14). It has the group key and its own signing key, and starts from
- * records that an honest engine has made. After each lie, the member must still accept the honest record.
+ * The organisation {@code police} owns the service, leads and lies (I14). It has the group key and its own signing key,
+ * and starts from records that an honest engine has made. After each lie, the member must still accept the honest record.
  */
 class RecordValidatorTest {
 
     private static final String LIAR = "police";
     private static final Map<String, Set<String>> MEMBERS = Map.of(
-            "portal", Set.of("public", "it"), "market", Set.of("amr"), "revenue", Set.of("tax"), LIAR, Set.of("psb"));
+            "portal", Set.of("public", "it"), "market", Set.of("amr"), "revenue", Set.of("tax"), LIAR, Set.of("psb", "service:licence"));
     private static final Map<String, Object> ASK_FOR_MORE =
             Map.of("verdict", "supplement", "score", 7, "reason", "Incomplete");
 
@@ -64,6 +66,12 @@ class RecordValidatorTest {
         }
     }
 
+    /** Validates as a sole organisation does, which compares no rows. Otherwise a lie's rows give it away before its events. */
+    private void ignoreRows(Path directory) {
+        member.close();
+        member = new ValidatingMember(engine.ledger, directory, Map.of(LIAR, Set.of("public", "amr", "tax")));
+    }
+
     private void complete(Actor actor, Map<String, Object> values) {
         engine.tasks().complete(actor, engine.task(actor, number), values);
     }
@@ -72,8 +80,22 @@ class RecordValidatorTest {
         return ForgedRecord.of(engine.ledger.cipher(), engine.ledger.intercept(command));
     }
 
-    private ForgedRecord signedByMarket(ForgedRecord record) {
-        return record.signed(ValidatingMember.LOG, "market", member.keyOf("market"));
+    /** Returns the record as the liar executes it, after the registrar's organisation has agreed to sign it. */
+    private LedgerEntry signedByMarket(ForgedRecord record) {
+        return member.sign(record, LIAR, Optional.of("market"));
+    }
+
+    private LedgerEntry signed(ForgedRecord record) {
+        return member.sign(record, LIAR);
+    }
+
+    private ForgedRecord reopen(LedgerEntry entry) {
+        return ForgedRecord.of(engine.ledger.cipher(), entry);
+    }
+
+    /** Returns the entry after the liar has renewed its own signature. */
+    private LedgerEntry signedAgain(ForgedRecord record) {
+        return member.addSignature(record, Role.EXECUTOR, LIAR).entry();
     }
 
     private void assertRejected(LedgerEntry lie, Rule rule, String detail) {
@@ -95,24 +117,33 @@ class RecordValidatorTest {
 
     @Test
     void decisionNeedsItsOwnOrganisationsSignature() {
+        ForgedRecord signed = reopen(signedByMarket(decision));
         assertRejected(decision.entry(), Rule.SIGNATURE, "not signed");
         assertRejected(member.sign(decision, LIAR), Rule.AUTHORITY, "police has signed for the department amr");
+        assertRejected(member.sign(decision, LIAR, Optional.empty()), Rule.SIGNATURE, "not signed");
         assertRejected(
-                decision.signedEntry(ValidatingMember.LOG, "market", member.keyOf(LIAR)),
+                signed.signed(Role.USER, ValidatingMember.LOG, "market", member.keyOf(LIAR)).entry(),
                 Rule.SIGNATURE,
                 "no member's key");
         assertRejected(member.sign(decision, "outsider"), Rule.SIGNATURE, "no member's key");
         assertRejected(
-                decision.signedEntry("another/log", "market", member.keyOf("market")),
+                signed.signed(Role.USER, "another/log", "market", member.keyOf("market")).entry(),
                 Rule.SIGNATURE,
                 "no member's key");
 
-        assertThat(member.validate(member.sign(decision, "market"))).isEmpty();
+        assertThat(member.validate(signed.entry())).isEmpty();
+    }
+
+    @Test
+    void executorCannotPassItsRecordOffAsTheSigners() {
+        ForgedRecord signed = reopen(signedByMarket(decision));
+
+        assertRejected(signed.replace("\"_jws\":\"[^\"]*\",", "").entry(), Rule.SIGNATURE, "has executed it has not signed");
     }
 
     @Test
     void signedDecisionCannotBeAltered() {
-        ForgedRecord signed = signedByMarket(decision);
+        ForgedRecord signed = reopen(signedByMarket(decision));
 
         for (ForgedRecord altered : List.of(
                 signed.replace("\"verdict\":\"supplement\"", "\"verdict\":\"grant\""),
@@ -122,33 +153,41 @@ class RecordValidatorTest {
                 signed.withEvent("{\"facts\":{\"status\":\"GRANTED\"},\"type\":\"status\"}"),
                 signed.replaceInLeaf("\"time\":\"\\d{4}", "\"time\":\"2001"),
                 signed.withColumn("ACT_RU_VARIABLE", "TEXT_", _ -> "grant"))) {
-            assertRejected(altered.entry(), Rule.SIGNATURE, "market has signed something else");
+            assertRejected(signedAgain(altered), Rule.SIGNATURE, "market has signed something else");
         }
         assertThat(member.validate(signed.entry())).isEmpty();
     }
 
     @Test
     void signedDecisionCannotBeReplayedOrMoved() {
-        ForgedRecord signed = signedByMarket(decision);
+        ForgedRecord signed = reopen(signedByMarket(decision));
         number = engine.submit("second");
         member.follow();
-        ForgedRecord other = intercept(() -> complete(AMR_LI, ASK_FOR_MORE));
+        ForgedRecord other = reopen(signedByMarket(intercept(() -> complete(AMR_LI, ASK_FOR_MORE))));
 
         assertRejected(
-                other.withSignature(signed.opened().signature().orElseThrow().jws())
-                        .entry(),
+                other.withSignature(Role.USER, signed.opened().signature(Role.USER).orElseThrow()).entry(),
                 Rule.SIGNATURE,
                 "something else");
         assertThat(member.validate(signed.entry())).isEmpty();
-        assertRejected(signed.withId(UUID.randomUUID()).entry(), Rule.SIGNATURE, "something else");
+        assertRejected(signedAgain(signed.withId(UUID.randomUUID())), Rule.SIGNATURE, "something else");
+    }
+
+    @Test
+    void withheldRecordCannotUndoALaterOne() {
+        LedgerEntry withheld = signedByMarket(decision);
+        engine.tasks().claim(AMR_LI, engine.task(AMR_LI, number));
+        member.follow();
+
+        assertRejected(withheld, Rule.CONFLICT, "has changed since");
     }
 
     @Test
     void neitherTheEngineNorAnotherDepartmentCompletesATask() {
         ForgedRecord anonymous = decision.replace("\"actor\":\\{[^}]*},", "");
 
-        assertRejected(anonymous.entry(), Rule.SIGNATURE, "not signed");
-        assertRejected(anonymous.withPerson(Optional.empty()).entry(), Rule.EVENTS, "nobody");
+        assertRejected(member.sign(anonymous, LIAR), Rule.SIGNATURE, "not signed");
+        assertRejected(member.sign(anonymous.withPerson(Optional.empty()), LIAR), Rule.EVENTS, "nobody");
         assertRejected(
                 member.sign(decision.replace("\"org\":\"amr\"", "\"org\":\"psb\""), LIAR),
                 Rule.EVENTS,
@@ -169,30 +208,84 @@ class RecordValidatorTest {
             assertRejected(
                     member.sign(record.replace("\"org\":\"public\"", "\"org\":\"psb\""), LIAR),
                     Rule.AUTHORITY,
-                    "applicant or a party");
+                    "its user belongs to another organisation");
         }
         assertCaseStillCompletes();
     }
 
     @Test
-    void ownerOfATaskCannotLeaveTheModel() {
+    void rowsOfTasksTokensAndTimersMustBeThoseOfTheEvents() {
+        Map<ForgedRecord, String> lies = Map.of(
+                decision.withImages(rows -> rows.filter(row -> !isInsert(row, "ACT_RU_TASK"))), "its tasks differ",
+                decision.withColumn("ACT_RU_TASK", "TASK_DEF_KEY_", _ -> "tax"), "its tasks differ",
+                decision.withColumn("ACT_RU_EXECUTION", "ACT_ID_", _ -> "tax"), "its tokens",
+                decision.withRow(ForgedRecord.row(Change.UPDATE, "CH_CASE", Map.of("NUMBER_", number, "STATUS_", "GRANTED"))), "another status",
+                decision.withRow(ForgedRecord.row(Change.UPDATE, "CH_CASE", Map.of("NUMBER_", number, "APPLICANT_", "p-rogue"))), "whose case it is",
+                decision.withRow(timer("tax")), "a timer that its model does not have");
+
+        lies.forEach((lie, detail) -> assertRejected(signedByMarket(lie), Rule.ROWS, detail));
+        assertCaseStillCompletes();
+    }
+
+    private static boolean isInsert(RowImage row, String table) {
+        return row.table().name().equals(table) && row.change() == Change.INSERT;
+    }
+
+    private RowImage timer(String element) {
+        Object execution = decision.opened().images("ACT_RU_TASK").filter(row -> row.change() == Change.INSERT).findFirst().orElseThrow().value("PROC_INST_ID_");
+        return ForgedRecord.row(Change.INSERT, "ACT_RU_JOB", Map.of(
+                "ID_", "planted", "TYPE_", "timer", "HANDLER_TYPE_", "timer-transition", "HANDLER_CFG_", element,
+                "PROCESS_INSTANCE_ID_", execution, "SUSPENSION_STATE_", 1, "PRIORITY_", 0));
+    }
+
+    @Test
+    void rowsOfVariablesAndFieldsMustBeThoseOfTheEvents() {
+        RowImage field = intercept(() -> engine.submit("second")).opened().images("CH_FIELD").findFirst().orElseThrow();
+        Map<ForgedRecord, String> lies = Map.of(
+                decision.withColumn("ACT_RU_VARIABLE", "TEXT_", text -> text.equals("supplement") ? "grant" : text), "value of verdict",
+                decision.withColumn("ACT_RU_VARIABLE", "LONG_", _ -> 9L), "two values",
+                decision.withColumn("ACT_HI_VARINST", "TEXT_", text -> text.equals("supplement") ? "grant" : text), "two values",
+                decision.withRow(ForgedRecord.row(Change.UPDATE, "CH_FIELD", Map.of("CASE_NUMBER_", number, "FIELD_", field.key()[1], "COMMITMENT_", "other"))), "personal field");
+
+        lies.forEach((lie, detail) -> assertRejected(signedByMarket(lie), Rule.ROWS, detail));
+        assertCaseStillCompletes();
+    }
+
+    @Test
+    void ownerCannotReplaceAnotherOrganisationsAnswer() {
+        complete(AMR_LI, ASK_FOR_MORE);
+        member.follow();
+
+        assertRejected(unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"type\":\"variable\"}"), Rule.AUTHORITY, "answer verdict");
+    }
+
+    @Test
+    void caseCannotRunAnotherOrganisationsServiceUnderItsOwnName() {
+        ForgedRecord application = intercept(() -> engine.submit("second")).withColumn("CH_CASE", "SERVICE_", _ -> "other");
+
+        assertRejected(member.sign(application, "portal"), Rule.ROWS, "another service");
+    }
+
+    @Test
+    void ownerOfATaskCannotLeaveTheModel(@TempDir Path directory) {
+ ignoreRows(directory);
+
         assertRejected(
-                member.sign(
+                signed(
                         decision.replace("\\[\"more\"]", "[\"granted\"]")
-                                .replace("\"element\":\"supplement\"", "\"element\":\"tax\""),
-                        "market"),
+                                .replace("\"element\":\"supplement\"", "\"element\":\"tax\"")),
                 Rule.EVENTS,
                 "wrong-flow");
         assertRejected(
-                member.sign(decision.replace("\"element\":\"supplement\"", "\"element\":\"done\""), "market"),
+                signed(decision.replace("\"element\":\"supplement\"", "\"element\":\"done\"")),
                 Rule.EVENTS,
                 "done");
         assertRejected(
-                member.sign(decision.replace(".*\"element\":\"supplement\".*\n", ""), "market"),
+                signed(decision.replace(".*\"element\":\"supplement\".*\n", "")),
                 Rule.EVENTS,
                 "not-continued");
         assertRejected(
-                member.sign(decision.replace("\"model\":\"", "\"model\":\"x"), "market"),
+                signed(decision.replace("\"model\":\"", "\"model\":\"x")),
                 Rule.EVENTS,
                 "model-not-deployed");
         assertCaseStillCompletes();
@@ -201,23 +294,23 @@ class RecordValidatorTest {
     @Test
     void decisionCannotBeHiddenFromItsSigner() {
         assertRejected(
-                member.sign(decision.replace("\"form\":\"[^\"]*\",", ""), "market"), Rule.EVENTS, "without saying so");
+                signedByMarket(decision.replace("\"form\":\"[^\"]*\",", "")), Rule.EVENTS, "without saying so");
         assertCaseStillCompletes();
     }
 
     @Test
     void rowsMustHoldTheCommittedValues() {
         assertRejected(
-                member.sign(decision.withColumn("ACT_HI_DETAIL", "TEXT_", _ -> "8"), "market"), Rule.VALUES, "score");
+                signedByMarket(decision.withColumn("ACT_HI_DETAIL", "TEXT_", _ -> "8")), Rule.VALUES, "score");
         assertRejected(
-                member.sign(decision.withColumn("CH_FIELD", "COMMITMENT_", _ -> "other"), "market"),
+                signedByMarket(decision.withColumn("CH_FIELD", "COMMITMENT_", _ -> "other")),
                 Rule.VALUES,
                 "reason");
     }
 
     @Test
     void partsOfARecordMustBelongTogether() {
-        LedgerEntry honest = member.sign(decision, "market");
+        LedgerEntry honest = signedByMarket(decision);
         byte[] noise = "noise".getBytes(StandardCharsets.UTF_8);
         RowImage salt = intercept(() -> engine.submit("second"))
                 .opened()
@@ -240,20 +333,19 @@ class RecordValidatorTest {
                         ForgedRecord.of(engine.ledger.cipher(), honest).entry().privatePart()),
                 Rule.FORMAT,
                 "stated hash");
-        assertRejected(member.sign(decision.replaceInLeaf("\"v\":4", "\"v\":5"), "market"), Rule.FORMAT, "version");
-        assertRejected(member.sign(decision.replaceInLeaf("business", "genesis"), "market"), Rule.FORMAT, "kind");
+        assertRejected(signedByMarket(decision.replaceInLeaf("\"v\":4", "\"v\":5")), Rule.FORMAT, "version");
+        assertRejected(signedByMarket(decision.replaceInLeaf("business", "genesis")), Rule.FORMAT, "kind");
         assertRejected(
-                member.sign(decision.replace("\"case\":\"", "\"case\":\"x"), "market"), Rule.FORMAT, "different cases");
+                signedByMarket(decision.replace("\"case\":\"", "\"case\":\"x")), Rule.FORMAT, "different cases");
         assertRejected(
-                member.sign(decision.withPerson(Optional.of("p-wang")), "market"), Rule.FORMAT, "different users");
+                signedByMarket(decision.withPerson(Optional.of("p-wang"))), Rule.FORMAT, "different users");
         assertRejected(
-                member.sign(decision.withRow(salt).withColumn("CH_CASE_SALT", "NUMBER_", _ -> number), "market"),
+                signedByMarket(decision.withRow(salt).withColumn("CH_CASE_SALT", "NUMBER_", _ -> number)),
                 Rule.FORMAT,
                 "salt");
         assertRejected(
-                member.sign(
-                        decision.replaceInLeaf("\"published\":\\[]", "\"published\":[{\"type\":\"status\"}]"),
-                        "market"),
+                signedByMarket(
+                        decision.replaceInLeaf("\"published\":\\[]", "\"published\":[{\"type\":\"status\"}]")),
                 Rule.EVENTS,
                 "unreadable");
         assertCaseStillCompletes();
@@ -265,11 +357,7 @@ class RecordValidatorTest {
         ForgedRecord deployment = intercept(() -> engine.models()
                 .deploy(analyst, "own", LicenceBundles.withoutPublicFacts().resources()));
         ForgedRecord own = decision.replace("\"org\":\"amr\"", "\"org\":\"psb\"");
-        RowImage model = ForgedRecord.of(engine.ledger.cipher(), entryOfFirstDeployment())
-                .opened()
-                .images("ACT_GE_BYTEARRAY")
-                .findFirst()
-                .orElseThrow();
+        RowImage model = reopen(entryOfFirstDeployment()).opened().images("ACT_GE_BYTEARRAY").findFirst().orElseThrow();
         RowImage edit = new RowImage(
                 model.table(),
                 RowImage.Change.UPDATE,
@@ -280,9 +368,8 @@ class RecordValidatorTest {
         assertRejected(member.sign(deployment, LIAR), Rule.SHARED_CHANGE, "deployed");
         assertRejected(
                 member.sign(deployment.replace("\"deployed\"", "\"changed\""), LIAR),
-                Rule.SHARED_CHANGE,
-                "deployed model");
-        assertRejected(member.sign(own.withRow(edit), LIAR), Rule.SHARED_CHANGE, "deployed model");
+                Rule.SHARED_CHANGE, "no one organisation");
+        assertRejected(member.sign(own.withRow(edit), LIAR), Rule.SHARED_CHANGE, "no one organisation");
         assertRejected(
                 member.sign(own.withEvent("{\"role\":\"ADMINISTRATOR\",\"type\":\"modified\"}"), LIAR),
                 Rule.SHARED_CHANGE,
@@ -307,7 +394,7 @@ class RecordValidatorTest {
         assertThat(member.precheck(member.sign(decision, LIAR)))
                 .map(Violation::rule)
                 .contains(Rule.AUTHORITY);
-        assertThat(member.precheck(member.sign(decision, "market"))).isEmpty();
+        assertThat(member.precheck(signedByMarket(decision))).isEmpty();
         assertCaseStillCompletes();
     }
 
@@ -318,29 +405,33 @@ class RecordValidatorTest {
 
         assertThat(member.restart()).isEqualTo(engine.ledger.head().size());
         assertRejected(
-                member.sign(decision.withId(UUID.randomUUID()).replace(".*\"(entered|variable)\".*\n", ""), "market"),
-                Rule.EVENTS,
-                "not-begun");
+                signedByMarket(decision.withId(UUID.randomUUID()).replace(".*\"(entered|variable)\".*\n", "")),
+                Rule.ROWS, "exists");
+        assertRejected(unsignedEvent("{\"element\":\"tax\",\"type\":\"passed\"}"), Rule.EVENTS, "tax");
         assertCaseStillCompletes();
     }
 
     /** Returns a record of the case with no actor and only this event. */
     private LedgerEntry unsignedEvent(String json) {
-        return decision.replace("\"actor\":\\{[^}]*},", "")
-                .replace(".*\"type\":.*\n", "")
-                .withPerson(Optional.empty())
-                .withId(UUID.randomUUID())
-                .withEvent(json)
-                .entry();
+        return member.sign(
+                decision.replace("\"actor\":\\{[^}]*},", "")
+                        .replace(".*\"type\":.*\n", "")
+                        .withPerson(Optional.empty())
+                        .withoutRows()
+                        .withId(UUID.randomUUID())
+                        .withEvent(json),
+                LIAR);
     }
 
     @Test
-    void onlyTheModelGivesACaseItsOutcome() {
+    void onlyTheModelGivesACaseItsOutcome(@TempDir Path directory) {
+ ignoreRows(directory);
+
         String granted = "{\"facts\":{\"status\":\"GRANTED\"},\"type\":\"status\"}";
 
         assertRejected(unsignedEvent(granted), Rule.EVENTS, "no step sets the status GRANTED");
         assertRejected(
-                member.sign(decision.withEvent(granted), "market"), Rule.EVENTS, "no step sets the status GRANTED");
+                signed(decision.withEvent(granted)), Rule.EVENTS, "no step sets the status GRANTED");
     }
 
     @Test
@@ -349,7 +440,7 @@ class RecordValidatorTest {
                 "$0AAAAAAAAAAAAAAAAAAAAAA {\"facts\":{\"score\":9},\"mapping\":\"output\",\"type\":\"variable\"}\n";
 
         assertRejected(
-                member.sign(decision.replace(".*\"type\":\"variable\"}\n", mapped), "market"),
+                signedByMarket(decision.replace(".*\"type\":\"variable\"}\n", mapped)),
                 Rule.EVENTS,
                 "no step sets the variables [score]");
     }
@@ -360,15 +451,15 @@ class RecordValidatorTest {
                 .isEmpty();
         member.restart();
 
-        assertThat(member.validate(member.sign(decision, "market"))).isEmpty();
+        assertThat(member.validate(signedByMarket(decision))).isEmpty();
     }
 
     @Test
     void honestLeaderNoticesWhatASignerHasSlippedIntoItsRecord() {
-        String jws = signedByMarket(decision).opened().signature().orElseThrow().jws();
+        String jws = reopen(signedByMarket(decision)).opened().signature(Role.USER).orElseThrow().jws();
 
         assertThat(MemberSignature.parse(jws + "\",\"key\":\"x")).isEmpty();
-        assertThat(member.precheck(member.sign(decision.replace("\\{\"actor\":\\{", "$0\"key\":\"x\","), "market")))
+        assertThat(member.precheck(signedByMarket(decision.replace("\\{\"actor\":\\{", "$0\"key\":\"x\","))))
                 .map(Violation::rule)
                 .contains(Rule.FORMAT);
     }
@@ -382,6 +473,6 @@ class RecordValidatorTest {
                 .limit(40)
                 .toList();
 
-        assertRejected(member.sign(decision.withRows(rows), "market"), Rule.FORMAT, "cannot be read");
+        assertRejected(signedByMarket(decision.withRows(rows)), Rule.FORMAT, "cannot be read");
     }
 }

@@ -44,7 +44,7 @@ public interface RatingService {
      * @throws EngineException.AlreadyDone if it was already rated
      */
     @Permission(OBJECT)
-    @Command("ratings.rate")
+    @Command(value = "ratings.rate", executor = Command.Executor.ORIGIN)
     @AllowsAgents
     void rate(Actor actor, @RouteByCase String caseNumber, Grade grade, String comment, String phone);
 

@@ -138,7 +138,7 @@ public interface ElectionService {
      * @throws EngineException.NotPermitted as {@link #enterBooth}, or if the ballot has another voter's credential
      */
     @Permission(value = SELF, secondFactor = true)
-    @Command(value = "elections.cast", onRetry = "cast", readYourWrites = false)
+    @Command(value = "elections.cast", onRetry = "cast", readYourWrites = false, executor = Command.Executor.LEADER)
     String cast(Actor voter, String election, String ballot);
 
     /**

@@ -131,7 +131,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
             Leaf candidate = new Leaf(store.size(), term, entry.id(), entry.publicPart(), entry.privatePart());
             violation = RosterRecord.isReserved(entry.id())
                     ? Optional.of(new Violation(Rule.ROSTER, "its id is reserved for a roster"))
-                    : currentValidator().precheck(candidate, roster.orElseThrow());
+                    : currentValidator().precheck(candidate);
         }
         if (violation.isPresent()) {
             throw new LedgerException.Invalid(sanitize(violation.get()));
@@ -162,7 +162,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
                         store.size() + accepted.size(), term, entry.id(), entry.publicPart(), entry.privatePart());
                 Optional<Violation> violation = admit(candidate).map(ConsortiumFilter::sanitize);
                 if (violation.isPresent()) {
-                    rejected.add(candidate, leader.get(), violation.get());
+                    rejected.add(candidate, leader.get().filter(voter -> isAnswerable(voter, violation.get())), violation.get());
                     return Optional.of(new Rejection(position, violation.get()));
                 }
             }
@@ -170,6 +170,13 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         } finally {
             accepted.clear();
         }
+    }
+
+    /** A leader cannot check everything before it proposes an entry that another organisation has executed. */
+    private boolean isAnswerable(String leader, Violation violation) {
+        return violation.executor().isEmpty()
+                || violation.executor()
+                        .equals(roster.flatMap(known -> known.findByNode(leader)).map(MemberRoster.Member::name));
     }
 
     /** Validates a leaf, and adds it to {@link #accepted} unless it is invalid or a duplicate. */
@@ -184,7 +191,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         }
         Optional<Violation> violation = RosterRecord.isReserved(candidate.id())
                 ? changeRoster(candidate)
-                : roster.flatMap(inForce -> currentValidator().validate(candidate, inForce));
+                : roster.flatMap(_ -> currentValidator().validate(candidate));
         if (violation.isEmpty()) {
             accepted.add(candidate);
         }
@@ -229,7 +236,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
                 .orElseThrow(() -> new LedgerException.Unavailable("The roster has activated version " + inForce.rules()
                         + " of the rules, which this release does not have. Nothing is lost: upgrade this node"));
         DataFiles.createOwnerOnly(stateDirectory);
-        validator = Optional.of(factory.open(stateDirectory, cipher, this::findLeaf));
+        validator = Optional.of(factory.open(stateDirectory, inForce, cipher, this::findLeaf));
         nextSave = validator.get().size() + SAVE_INTERVAL;
         return validator.get();
     }
@@ -244,7 +251,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
     private static Violation sanitize(Violation violation) {
         String detail =
                 violation.detail().substring(0, Math.min(violation.detail().length(), MAX_DETAIL_LENGTH));
-        return new Violation(violation.rule(), TextSanitizer.sanitize(detail).replace('\n', ' '));
+        return new Violation(violation.rule(), TextSanitizer.sanitize(detail).replace('\n', ' '), violation.executor());
     }
 
     private void closeValidator() {

@@ -1,4 +1,6 @@
 package org.chancery.ledger.raft.consortium;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.chancery.ledger.raft.transport.RpcRequestCodec;
 
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -86,9 +88,15 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
                         && !filter.excludedLeaders()
                                 .contains(transfer.getNewLeader().getId().toStringUtf8());
             case RaftClientRequestProto request ->
-                request.hasRead() || request.hasStaleRead() || !isMainLedger(request.getRpcRequest());
+                (request.hasRead() || request.hasStaleRead() || !isMainLedger(request.getRpcRequest()))
+ && namesNoOtherSender(request.getMessage().getContent(), sender);
             default -> true;
         };
+    }
+
+    private static boolean namesNoOtherSender(ByteString request, String sender) {
+        return !RpcRequestCodec.isRpcRequest(request)
+                || RpcRequestCodec.decode(request).sender().orElse(sender).equals(sender);
     }
 
     private boolean acceptEntries(AppendEntriesRequestProto append, String sender) {

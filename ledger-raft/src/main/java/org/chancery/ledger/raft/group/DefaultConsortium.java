@@ -1,4 +1,10 @@
 package org.chancery.ledger.raft.group;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.nio.file.Path;
+import org.chancery.ledger.raft.storage.DataFiles;
+import java.io.IOException;
+import org.chancery.ledger.log.KeystoreSecret;
 
 import java.nio.file.Files;
 import java.time.Clock;
@@ -33,6 +39,7 @@ import org.slf4j.LoggerFactory;
 final class DefaultConsortium implements Consortium {
 
     private static final Logger LOG = LoggerFactory.getLogger(DefaultConsortium.class);
+    private static final int SECRET_BYTES = 32;
 
     private final VoterSlot slot;
     private final LocalVoterGroup group;
@@ -44,6 +51,7 @@ final class DefaultConsortium implements Consortium {
     private volatile Optional<MemberRoster> lastRoster = Optional.empty();
 
     private volatile String lastProblem = "";
+    private byte[] secret = new byte[0];
 
     DefaultConsortium(VoterSlot slot, LocalVoterGroup group) {
         this.slot = slot;
@@ -68,6 +76,29 @@ final class DefaultConsortium implements Consortium {
     @Override
     public MemberSignature sign(MemberSignature.Claims claims) {
         return group.memberKey(slot.id()).sign(slot.id(), claims);
+    }
+
+    @Override
+    public synchronized byte[] secret() {
+        if (secret.length == 0) {
+            secret = loadOrCreateSecret(slot.directory().memberSecret());
+        }
+        return secret.clone();
+    }
+
+    private static byte[] loadOrCreateSecret(Path file) {
+        try {
+            if (DataFiles.read(file).isEmpty()) {
+byte[] random = new byte[SECRET_BYTES];
+new SecureRandom().nextBytes(random);
+String created = HexFormat.of().formatHex(random);
+                DataFiles.writeDurably(file, KeystoreSecret.wrapPassword(file, created));
+            }
+            char[] stored = KeystoreSecret.unwrapPassword(file, DataFiles.read(file).orElseThrow());
+            return HexFormat.of().parseHex(new String(stored));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new LedgerException.Unavailable(file + " cannot be used. Copy it from a backup of this node", e);
+        }
     }
 
     @Override

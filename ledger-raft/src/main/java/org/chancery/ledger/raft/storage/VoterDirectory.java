@@ -88,6 +88,11 @@ public record VoterDirectory(Path root) {
         return keys().resolve("member.p12");
     }
 
+    /** The secret of this voter's organisation on a shared ledger. */
+    public Path memberSecret() {
+        return keys().resolve("member.secret");
+    }
+
     public Path groupKeys() {
         return keys().resolve("group.keys");
     }

@@ -1,4 +1,6 @@
 package org.chancery.ledger.raft.transport;
+import java.util.stream.Stream;
+import java.util.Optional;
 
 import java.nio.charset.StandardCharsets;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -22,8 +24,22 @@ public final class RpcRequestCodec {
         return request.startsWith(ByteString.copyFrom(PREFIX));
     }
 
-    /** Returns the topic line and the payload. */
-    public static byte[] body(ByteString request) {
-        return request.substring(PREFIX.length).toByteArray();
+    /**
+     * A decoded request.
+     *
+     * @param sender the name that follows an {@code @} in the topic line
+     */
+    public record Request(String topic, Optional<String> sender, ByteString payload) {}
+
+    public static Request decode(ByteString request) {
+        int end = PREFIX.length;
+        while (end < request.size() && request.byteAt(end) != '\n') {
+            end++;
+        }
+        String[] line = request.substring(PREFIX.length, end).toStringUtf8().split("@", 2);
+        return new Request(
+                line[0],
+                Stream.of(line).skip(1).findFirst(),
+                request.substring(Math.min(end + 1, request.size())));
     }
 }

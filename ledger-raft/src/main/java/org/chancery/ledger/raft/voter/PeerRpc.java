@@ -260,7 +260,7 @@ public final class PeerRpc implements ClusterMessaging {
         CompletableFuture<ByteString> response = new CompletableFuture<>();
         EXECUTOR.execute(() -> {
             try {
-                response.complete(ByteString.copyFrom(dispatch(RpcRequestCodec.body(request))));
+                response.complete(ByteString.copyFrom(dispatch(RpcRequestCodec.decode(request))));
             } catch (RuntimeException | Error e) {
                 response.completeExceptionally(new CompletionException(e));
             }
@@ -268,16 +268,14 @@ public final class PeerRpc implements ClusterMessaging {
         return response;
     }
 
-    private byte[] dispatch(byte[] payload) {
-        int end = 0;
-        while (end < payload.length && payload[end] != '\n') {
-            end++;
-        }
-        String topic = new String(payload, 0, end, StandardCharsets.US_ASCII);
-        UnaryOperator<byte[]> handler = handlers.get(topic);
+    private byte[] dispatch(RpcRequestCodec.Request request) {
+        UnaryOperator<byte[]> handler = handlers.get(request.topic());
         if (handler == null) {
-            throw new IllegalStateException("no handler is registered for '" + topic + "' yet");
+            throw new IllegalStateException("no handler is registered for '" + request.topic() + "' yet");
         }
-        return handler.apply(Arrays.copyOfRange(payload, Math.min(end + 1, payload.length), payload.length));
+        byte[] payload = request.payload().toByteArray();
+        return request.sender()
+                .map(sender -> ScopedValue.where(SENDER, sender).call(() -> handler.apply(payload)))
+                .orElseGet(() -> handler.apply(payload));
     }
 }

@@ -40,7 +40,7 @@ class LoginConfiguration {
                 ledger.messaging(),
                 () -> ledger.status().peers().stream()
                         .map(LedgerStatus.Peer::id)
-                        .toList());
+                        .toList(), () -> ledger.memberScope().isShared());
     }
 
     @Bean
@@ -82,7 +82,7 @@ class LoginConfiguration {
             @Value("${server.servlet.session.timeout}") Duration idle) {
         LoginService logins = engine.logins();
         return new LoginTicketService(
-                engine.ledger().cipher(),
+                new LoginTicketCipher(engine.ledger()),
                 accounts,
                 new FederatedAccounts(settings.provider()),
                 new LoginStatusTracker(

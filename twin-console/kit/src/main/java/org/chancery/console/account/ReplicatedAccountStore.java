@@ -42,12 +42,17 @@ public final class ReplicatedAccountStore implements AccountStore {
     public Optional<UserAccount> findByUsername(String username) {
         return read(
                 "user " + UserAccount.normalize(username),
-                () -> engine.accounts().findByUsername(username));
+                () -> engine.accounts().findByUsername(username).filter(this::isOwn));
     }
 
     @Override
     public Optional<UserAccount> findBySubject(String subject) {
-        return engine.accounts().findByProviderSubject(subject);
+        return engine.accounts().findByProviderSubject(subject).filter(this::isOwn);
+    }
+
+    /** On a shared ledger, only this node's own users sign in here. */
+    private boolean isOwn(UserAccount account) {
+        return engine.ledger().memberScope().ownsDepartment(account.access().organisation());
     }
 
     @Override
@@ -75,7 +80,7 @@ public final class ReplicatedAccountStore implements AccountStore {
 
     @Override
     public List<UserAccount> staff() {
-        return engine.accounts().findManaged().stream()
+        return engine.accounts().findManagedByAnyMember().stream()
                 .filter(account -> account.enabled() && !account.access().isCitizen())
                 .toList();
     }

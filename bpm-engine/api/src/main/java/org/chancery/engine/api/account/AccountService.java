@@ -59,6 +59,10 @@ public interface AccountService {
     @Permission(Permission.Check.NODE)
     List<UserAccount> findManaged();
 
+    /** Like {@link #findManaged}, but on a shared ledger also those of other organisations, without credentials. */
+    @Permission(Permission.Check.NODE)
+    List<UserAccount> findManagedByAnyMember();
+
     /** Returns the accounts that wait for the approval of this request. */
     default List<UserAccount> findByRequest(String requestId) {
         return findManaged().stream()

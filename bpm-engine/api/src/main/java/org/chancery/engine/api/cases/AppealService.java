@@ -39,7 +39,7 @@ public interface AppealService {
      * @throws EngineException.AlreadyDone if an appeal is open or has been decided
      */
     @Permission(OBJECT)
-    @Command("appeals.lodge")
+    @Command(value = "appeals.lodge", executor = Command.Executor.ORIGIN)
     @AllowsAgents
     void lodge(Actor actor, @RouteByCase String caseNumber, String grounds);
 
@@ -58,7 +58,7 @@ public interface AppealService {
      * @throws EngineException.NotFound unless the new case is the user's, of the same service, and later than the appeal
      */
     @Permission(OBJECT)
-    @Command("appeals.continue")
+    @Command(value = "appeals.continue", executor = Command.Executor.ORIGIN)
     @AllowsAgents
     void continueWith(Actor actor, @RouteByCase String caseNumber, String newCase);
 

@@ -30,11 +30,11 @@ public interface SideLedgerAdminService {
             value = OBJECT,
             roles = {ADMINISTRATOR, CITY_OPERATOR},
             denial = "ledgers.administrators-only")
-    @Command("ledgers.add")
+    @Command(value = "ledgers.add", executor = Command.Executor.LEADER)
     void add(Actor actor, String name);
 
     /** Like {@link #add}, for a module that needs a side ledger of its own. The record names no actor. */
     @Permission(NODE)
-    @Command("ledgers.ensure")
+    @Command(value = "ledgers.ensure", executor = Command.Executor.LEADER)
     void ensure(String name);
 }

@@ -82,3 +82,6 @@ create table CH_FONT_INCIDENT (
     AT_ bigint not null,
     primary key (CASE_, NAME_)
 );
+
+-- The department of an account, in clear, so that other organisations can tell whose row it is. Only on a shared ledger.
+alter table CH_ACCOUNT add column ORG_ varchar(64);

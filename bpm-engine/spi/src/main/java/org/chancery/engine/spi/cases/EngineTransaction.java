@@ -1,4 +1,5 @@
 package org.chancery.engine.spi.cases;
+import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -59,6 +60,9 @@ public interface EngineTransaction {
     static PersonalValue decrypt(PersonalValue.Encrypted value) {
         return EngineRuntime.INSTANCE.decrypt(value);
     }
+
+    /** Returns what this node's organisation may change. See also {@link OwnedRows}. */
+    MemberScope memberScope();
 
     CaseStore cases();
 

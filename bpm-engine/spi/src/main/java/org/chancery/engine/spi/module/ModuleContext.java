@@ -1,5 +1,5 @@
 package org.chancery.engine.spi.module;
-
+import org.chancery.engine.spi.cases.OwnedRows;
 import java.time.Clock;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -30,9 +30,37 @@ public interface ModuleContext {
 
     /**
      * Takes the module's background tasks. They run on the shard's leader when it becomes writable and then every few
-     * seconds, and must be safe to repeat.
+     * seconds, and must be safe to repeat. On a shared ledger they run on every organisation's node, so each must keep to
+     * {@link OwnedRows}, or be wrapped by {@link #onLeader} or {@link #onPortal}.
      */
     List<Runnable> leaderTasks();
+
+    /** Returns a task that, on a shared ledger, runs only on the leader. */
+    default Runnable onLeader(Runnable task) {
+        return onLeader(ledger(), task);
+    }
+
+    static Runnable onLeader(Ledger ledger, Runnable task) {
+        return () -> {
+            if (!ledger.memberScope().isShared() || ledger.writableTerm().isPresent()) {
+                task.run();
+            }
+        };
+    }
+
+    /** Returns a task that, on a shared ledger, runs only on the node of the organisation that has the portal. */
+    default Runnable onPortal(Runnable task) {
+        return () -> {
+            if (ledger().memberScope().isPortal()) {
+                task.run();
+            }
+        };
+    }
+
+    /** Returns whether this node should do background work now, for a task that has its own thread. */
+    default boolean runsBackgroundWork() {
+        return ledger().writableTerm().isPresent() || ledger().memberScope().isShared() && ledger().status().quorum();
+    }
 
     /** Takes what closes the module's files and threads when the shard stops. A sandbox engine does not run them. */
     List<Runnable> stopActions();

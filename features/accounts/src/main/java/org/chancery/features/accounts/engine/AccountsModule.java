@@ -1,4 +1,7 @@
 package org.chancery.features.accounts.engine;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 
 import java.sql.Connection;
 import java.util.List;
@@ -30,7 +33,7 @@ import org.chancery.features.registers.BalanceExtension;
 
 /** Connects books and payments to the engine. */
 public final class AccountsModule
-        implements ServiceExtension,
+        implements ServiceExtension, RowRuleExtension,
                 DeploymentExtension,
                 TemplateExtension,
                 CaseExtension,
@@ -78,6 +81,11 @@ public final class AccountsModule
         BankExchange exchange = new BankExchange(c);
         c.services().register(PaymentService.class, new DefaultPaymentService(c, exchange));
         c.services().register(BookApprovalService.class, new DefaultBookApprovalService(c, exchange));
+        c.leaderTasks().add(() -> {
+            if (c.ledger().memberScope().isShared()) {
+                exchange.matchEntries();
+            }
+        });
         if (c.isSandbox()) {
             SimulatedBank bank = new SimulatedBank(c.clock(), order -> true, Optional.empty());
             c.services().register(SimulatedBankService.class, () -> bank);
@@ -166,5 +174,10 @@ public final class AccountsModule
                 "org.chancery.features.accounts.messages",
                 "org.chancery.features.accounts.screens",
                 "org.chancery.features.accounts.books");
+    }
+
+    @Override
+    public void checkRows(RecordedRows record) throws InvalidRecordException {
+        new BookRowRule(record).check();
     }
 }

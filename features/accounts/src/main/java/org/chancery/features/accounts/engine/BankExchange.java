@@ -1,4 +1,6 @@
 package org.chancery.features.accounts.engine;
+import java.sql.Connection;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -75,7 +77,7 @@ final class BankExchange {
     }
 
     synchronized void run(Bank bank) {
-        if (context.ledger().writableTerm().isEmpty()) {
+        if (!context.runsBackgroundWork()) {
             return;
         }
         try {
@@ -93,13 +95,31 @@ final class BankExchange {
             report("", "bank.unreachable", Map.of());
             LOG.debug("The exchange with the bank failed", e);
         }
+        matchEntries();
+    }
+
+    /** An organisation without a bank also does this, to receive what another's statements have for its cases. */
+    void matchEntries() {
         context.transactions().run(connection -> new BookRepository(connection).findAll()).stream()
                 .filter(declared -> declared.book().bankAccount().isPresent())
                 .forEach(this::matchEntries);
     }
 
+    private boolean isCustodian(Declared declared) {
+        return context.ledger().memberScope().ownsDepartment(declared.book().custodian());
+    }
+
+    /** A credit for a case continues it, which only its owner may do. */
+    private List<Entry> findUntried(Connection connection, Declared declared) {
+        return new BankEntryRepository(connection, declared.book().name()).findUntried().stream()
+                .filter(entry -> entry.amount() > 0 && !entry.caseNumber().isEmpty()
+                        ? OwnedRows.ownsCase(connection, entry.caseNumber())
+                        : isCustodian(declared))
+                .toList();
+    }
+
     private void sendOrders(Bank bank) throws IOException {
-        List<Row> ordered = context.transactions().run(connection -> new PaymentRepository(connection).findOrdered());
+        List<Row> ordered = context.transactions().run(connection -> new PaymentRepository(connection).findOrdered().stream().filter(order -> new BookRepository(connection).find(order.book()).stream().allMatch(this::isCustodian)).toList());
         problems.removeIf(problem -> problem.code().equals("bank.not-final")
                 && ordered.stream().noneMatch(order -> order.id().equals(problem.subject())));
         if (ordered.isEmpty()) {
@@ -262,6 +282,7 @@ final class BankExchange {
         try {
             Declared declared =
                     context.transactions().run(connection -> new BookRepository(connection).findAll()).stream()
+                            .filter(this::isCustodian)
                             .filter(any -> any.book()
                                     .bankAccount()
                                     .map(BankParty::number)
@@ -276,9 +297,8 @@ final class BankExchange {
     }
 
     synchronized void matchEntries(Declared declared) {
-        String book = declared.book().name();
         for (Entry untried :
-                context.transactions().run(connection -> new BankEntryRepository(connection, book).findUntried())) {
+                context.transactions().run(connection -> findUntried(connection, declared))) {
             try {
                 reconcile(
                         declared,

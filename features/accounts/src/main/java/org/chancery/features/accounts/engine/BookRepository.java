@@ -149,13 +149,17 @@ public record BookRepository(Connection connection) {
                 connection, "select BOOK_ from CH_BOOK_LOCK where BOOK_ = ? and STRIPE_ = ? for update", book, stripe));
     }
 
-    private static Declared read(ResultSet row) throws SQLException {
+    static Book parse(String file) {
         if (PARSED.size() > MAX_CACHED) {
             PARSED.clear();
         }
+        return PARSED.computeIfAbsent(file, BookParser::parse);
+    }
+
+    private static Declared read(ResultSet row) throws SQLException {
         String file = row.getString("FILE_");
         return new Declared(
-                PARSED.computeIfAbsent(file, BookParser::parse),
+                parse(file),
                 List.of(row.getString("PROCESSES_").split(" ")),
                 file);
     }

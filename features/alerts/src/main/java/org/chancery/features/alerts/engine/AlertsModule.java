@@ -24,7 +24,7 @@ public final class AlertsModule implements ServiceExtension {
         c.services().register(AlertWriter.class, alerts::writeBatch);
         c.services().register(OnCallService.class, new DefaultOnCallService(c.transactions(), c.clock()));
         if (c.shard().isMain()) {
-            c.leaderTasks().addAll(List.of(alerts::escalateOverdue, alerts::clearSettled));
+            c.leaderTasks().addAll(List.of(c.onPortal(alerts::escalateOverdue), c.onPortal(alerts::clearSettled)));
         }
     }
 

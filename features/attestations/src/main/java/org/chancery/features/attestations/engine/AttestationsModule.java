@@ -87,7 +87,7 @@ public final class AttestationsModule
         c.services().register(DossierRecordService.class, new DefaultDossierRecordService(context));
         c.leaderTasks().add(new SealWorker(context));
         if (c.shard().isMain()) {
-            c.leaderTasks().addAll(List.of(presentations::deleteExpired, foreign::refresh));
+            c.leaderTasks().addAll(List.of(c.onPortal(presentations::deleteExpired), c.onPortal(foreign::refresh)));
         }
         simulated.ifPresent(issuers -> {
             office.configure(OfficeService.Settings.builtIn(SimulatedIssuers.urlOf(TrustedIssuer.SELF)));

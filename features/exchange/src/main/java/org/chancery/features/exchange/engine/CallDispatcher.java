@@ -79,7 +79,7 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
 
     @Override
     public synchronized void dispatch(HttpTransport transport) {
-        if (context.ledger().writableTerm().isEmpty()) {
+        if (!context.runsBackgroundWork()) {
             failures.clear();
             return;
         }

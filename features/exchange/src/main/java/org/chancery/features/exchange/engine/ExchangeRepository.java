@@ -1,4 +1,5 @@
 package org.chancery.features.exchange.engine;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -51,7 +52,7 @@ record ExchangeRepository(Connection connection, String endpoint) {
     static List<Waiting> findWaiting(Connection connection) {
         return Jdbc.query(
                 connection,
-                "select ENDPOINT_, ID_, DETAILS_ from CH_EXCHANGE where STATE_ = ? order by AT_",
+                "select ENDPOINT_, ID_, DETAILS_ from CH_EXCHANGE where STATE_ = ?" + OwnedRows.andCase(connection, "CASE_") + " order by AT_",
                 row -> new Waiting(
                         row.getString(1),
                         row.getString(2),

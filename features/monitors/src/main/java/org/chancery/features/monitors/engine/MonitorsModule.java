@@ -40,7 +40,7 @@ public final class MonitorsModule
         MonitorRunner runner = new MonitorRunner(c, monitors);
         c.services().register(MonitorService.class, new DefaultMonitorService(c, monitors, runner));
         if (c.shard().isMain()) {
-            c.leaderTasks().add(runner::onLeaderTask);
+            c.leaderTasks().add(c.onPortal(runner::onLeaderTask));
             c.stopActions().add(runner::close);
         }
     }

@@ -57,7 +57,7 @@ final class TrusteeReminder implements Runnable {
 
     private void remind(Election election) {
         EngineServices services = context.services().direct();
-        for (UserAccount account : services.service(AccountService.class).findManaged()) {
+        for (UserAccount account : services.service(AccountService.class).findManagedByAnyMember()) {
             if (account.enabled() && account.email().isPresent()) {
                 elections
                         .findTurn(election, account.actor())

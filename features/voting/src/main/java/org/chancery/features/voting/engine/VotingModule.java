@@ -42,9 +42,9 @@ public final class VotingModule implements ServiceExtension, DeploymentExtension
         c.services().register(ElectionService.class, elections);
         if (c.shard().isMain()) {
             ElectionWorker worker = new ElectionWorker(c, boards, credentials);
-            c.leaderTasks().add(worker);
-            c.leaderTasks().add(new TrusteeReminder(c, elections));
-            c.leaderTasks().add(new VoterNotifier(c, credentials));
+            c.leaderTasks().add(c.onLeader(worker));
+            c.leaderTasks().add(c.onPortal(new TrusteeReminder(c, elections)));
+            c.leaderTasks().add(c.onPortal(new VoterNotifier(c, credentials)));
             c.stopActions().add(worker::close);
         }
     }

@@ -28,6 +28,6 @@ public interface HttpIngestService extends AtMostOnceService {
      * @return empty if no node leads the journal; nothing was changed
      */
     @Permission(Permission.Check.PUBLIC)
-    @Command("devices.report")
+    @Command(value = "devices.report", executor = Command.Executor.LEADER)
     Optional<Result> submit(Message message);
 }

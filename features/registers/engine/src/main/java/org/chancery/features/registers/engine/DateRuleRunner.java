@@ -1,4 +1,5 @@
 package org.chancery.features.registers.engine;
+import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -50,7 +51,7 @@ final class DateRuleRunner {
     void run() {
         Instant now = context.clock().instant();
         for (DueRule due :
-                context.transactions().run(connection -> new DueRuleRepository(connection).findDue(now, MAX_PER_RUN))) {
+                context.transactions().run(connection -> findDue(connection, now))) {
             try {
                 whileLocked(due, connection -> apply(connection, due));
             } catch (EngineException.NotPermitted
@@ -65,6 +66,31 @@ final class DateRuleRunner {
                 whileLocked(due, connection -> new DueRuleRepository(connection).postpone(due, now.plus(RETRY_DELAY)));
             }
         }
+    }
+
+    private List<DueRule> findDue(Connection connection, Instant now) {
+        MemberScope member = context.ledger().memberScope();
+        for (int limit = MAX_PER_RUN; ; limit *= 4) {
+            List<DueRule> due = new DueRuleRepository(connection).findDue(now, limit);
+            List<DueRule> own = due.stream()
+                    .filter(one -> !member.isShared() || new DeclarationRepository(connection).find(one.register()).stream()
+                            .map(Declared::declaration)
+                            .allMatch(register -> applies(member, register, register.dateRule(one.rule()).orElseThrow())))
+                    .limit(MAX_PER_RUN)
+                    .toList();
+            if (own.size() == MAX_PER_RUN || due.size() < limit) {
+                return own;
+            }
+        }
+    }
+
+    /** On a shared ledger, a rule is applied by the organisation that owns what it changes. */
+    static boolean applies(MemberScope member, RegisterDeclaration register, DateRule rule) {
+        return switch (rule.action()) {
+            case DateRule.Remind _ -> member.isPortal();
+            case DateRule.OpenCase open -> member.ownsService(open.service());
+            case DateRule.Update _ -> member.ownsDepartment(register.custodian());
+        };
     }
 
     private void whileLocked(DueRule due, Consumer<Connection> work) {

@@ -121,13 +121,17 @@ record DeclarationRepository(Connection connection) {
         Jdbc.update(connection, "delete from CH_REGISTER_DECLARATION where NAME_ = ?", name);
     }
 
-    private static Declared read(ResultSet row) throws SQLException {
+    static RegisterDeclaration parse(String file) {
         if (PARSED.size() > MAX_CACHED) {
             PARSED.clear();
         }
+        return PARSED.computeIfAbsent(file, DeclarationParser::parse);
+    }
+
+    private static Declared read(ResultSet row) throws SQLException {
         String file = row.getString("FILE_");
         return new Declared(
-                PARSED.computeIfAbsent(file, DeclarationParser::parse),
+                parse(file),
                 List.of(row.getString("PROCESSES_").split(" ")),
                 file);
     }

@@ -225,7 +225,7 @@ record EntryRepository(Connection connection, String register) {
         Jdbc.update(connection, "delete from CH_REGISTER_INDEX where REGISTER_ = ? and FIELD_ = ?", register, field);
     }
 
-    private static Optional<String> term(String field, EntryVersion entry) {
+    static Optional<String> term(String field, EntryVersion entry) {
         return Optional.ofNullable(entry.values().get(field))
                 .map(value -> encodeValue(CaseValues.toText(value)) + SEPARATOR + encode(entry.key()));
     }
@@ -290,11 +290,11 @@ record EntryRepository(Connection connection, String register) {
         return encode(lower.substring(0, Math.min(lower.length(), RegisterDeclaration.MAX_KEY_LENGTH)));
     }
 
-    private static String encode(String text) {
+    static String encode(String text) {
         return HEX.formatHex(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String decode(String hex) {
+    static String decode(String hex) {
         return new String(HEX.parseHex(hex), StandardCharsets.UTF_8);
     }
 }

@@ -1,4 +1,7 @@
 package org.chancery.features.registers.engine;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 
 import java.sql.Connection;
 import java.time.LocalDate;
@@ -44,7 +47,7 @@ import org.chancery.features.registers.conformance.RegisterConformance;
 
 /** Connects registers to the engine. */
 public final class RegistersModule
-        implements ServiceExtension,
+        implements ServiceExtension, RowRuleExtension,
                 DeploymentExtension,
                 TemplateExtension,
                 CaseExtension,
@@ -89,7 +92,7 @@ public final class RegistersModule
         c.services().register(IssuedDocumentService.class, new DefaultIssuedDocumentService(c));
         c.services().register(EntryErasureService.class, new DefaultEntryErasureService(c));
         c.services().register(RegisterAccessService.class, new DefaultRegisterAccessService(c));
-        c.leaderTasks().addAll(List.of(loads::resume, new DateRuleRunner(c)::run, map::recordRoots));
+        c.leaderTasks().addAll(List.of(loads::resume, new DateRuleRunner(c)::run, c.onLeader(map::recordRoots)));
         c.stopActions().addAll(List.of(loads::close, map::close));
     }
 
@@ -263,5 +266,10 @@ public final class RegistersModule
                 "entry-released",
                 "document-issued",
                 "state-key");
+    }
+
+    @Override
+    public void checkRows(RecordedRows record) throws InvalidRecordException {
+        new RegisterRowRule(record).check();
     }
 }

@@ -13,7 +13,7 @@ record StateRootRepository(Connection connection) {
     private static final int ROOT_ROW = 1;
 
     /** Has the secret in {@code ROOT_}. A new table could not be used until the cluster had activated its schema. */
-    private static final int KEY_ROW = 2;
+    static final int KEY_ROW = 2;
 
     /** @param fingerprint see {@link ProofMaps#fingerprint} */
     record RecordedRoot(long size, String fingerprint, UUID record, Instant at) {}

@@ -35,7 +35,7 @@ final class NgsiWriteForwarder {
     /** Executes NGSI-LD writes on the node that leads the journal. */
     public interface NgsiWriteService extends AtMostOnceService {
         @Permission(Permission.Check.OBJECT)
-        @Command("ngsi.write")
+        @Command(value = "ngsi.write", executor = Command.Executor.LEADER)
         Optional<Response> write(String id, Actor actor, Request request);
     }
 

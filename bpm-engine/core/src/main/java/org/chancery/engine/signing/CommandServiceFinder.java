@@ -1,0 +1,39 @@
+package org.chancery.engine.signing;
+import org.chancery.engine.api.RouteByCase;
+import org.chancery.engine.api.RouteById;
+import org.chancery.engine.mandate.MandateInterceptor;
+import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.engine.command.ServiceCall;
+import java.util.Optional;
+import java.util.List;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.CaseEntity;
+import java.sql.Connection;
+import java.lang.reflect.Parameter;
+
+/** Finds the service whose case a command opens or concerns. On a shared ledger, that service's owner executes it. */
+public record CommandServiceFinder(TransactionRunner transactions) {
+    public Optional<String> findService(ServiceCall command) {
+        List<Object> arguments = command.arguments();
+        if (command.command().orElseThrow().value().startsWith("cases.start")) {
+            return Optional.of((String) arguments.get(arguments.size() - 3)); // then the form and the idempotency key
+        }
+        return transactions.run(connection -> findCase(connection, command)).map(CaseEntity::service);
+    }
+
+    static Optional<CaseEntity> findCase(Connection connection, ServiceCall command) {
+        Parameter[] parameters = command.method().getParameters();
+        return parameters.length > 1
+                        && (parameters[1].isAnnotationPresent(RouteByCase.class)
+                                || parameters[1].isAnnotationPresent(RouteById.class)
+                                || parameters[1].getName().equals("caseNumber"))
+                ? MandateInterceptor.findCase(connection, command)
+                : Optional.empty();
+    }
+
+    /** Returns the department of a member of staff. */
+    public Optional<String> findDepartment(String personId) {
+        return transactions.run(connection -> EngineTransaction.of(connection).findStaff(personId))
+                .map(member -> member.account().organisation());
+    }
+}

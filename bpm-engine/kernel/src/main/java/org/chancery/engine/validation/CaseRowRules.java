@@ -1,0 +1,250 @@
+package org.chancery.engine.validation;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.engine.conformance.ModelElement;
+import org.chancery.engine.api.Actor;
+import java.util.List;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.conformance.CommitConformance;
+import java.util.HashSet;
+import java.util.Map;
+import org.chancery.engine.spi.record.ParsedTransition;
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.Optional;
+import org.chancery.engine.gate.OpenedRecord;
+import java.util.HashMap;
+import org.chancery.ledger.CommittedValue;
+
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.ledger.Violation.Rule;
+
+/**
+ * Compares the rows of one case with the record's events, which the checker compares with the model. This limits the
+ * organisation that owns the case, since no other can write those rows. Not thread-safe.
+ */
+final class CaseRowRules {
+    /** The tables whose rows say where a case stands. */
+    private static final List<String> STATE_TABLES = List.of(
+            "CH_CASE", "CH_FIELD", "ACT_RU_EXECUTION", "ACT_RU_TASK", "ACT_RU_IDENTITYLINK", "ACT_RU_JOB", "ACT_RU_VARIABLE");
+    /** The events that name the applicant of a case that someone else has opened. */
+    private static final Set<String> OPENED_FOR = Set.of("filed-on-behalf", "reopened", "message-received");
+
+    private final OpenedRecord record;
+    private final RowValidator rows;
+    private final CommitConformance models;
+    private final String number;
+    private final byte[] salt;
+    private final List<ParsedTransition> events;
+    /** The elements of the activities that the record leaves open, by tag. */
+    private final Map<String, ParsedTransition> started = new HashMap<>();
+    /** The same for those that an earlier record has started, and this one ends. */
+    private final Map<String, ParsedTransition> ended = new HashMap<>();
+
+    private CaseRowRules(OpenedRecord record, RowValidator rows, CommitConformance models, String number, byte[] salt) {
+        this.record = record;
+        this.rows = rows;
+        this.models = models;
+        this.number = number;
+        this.salt = salt;
+        events = record.transitions().stream().filter(event -> rows.caseNumber(event).equals(number)).toList();
+        for (ParsedTransition event : events) {
+            String tag = event.text("instance");
+            if (event.type().equals("started")) {
+                started.put(tag, event);
+            } else if (event.type().matches("completed|cancelled") && started.remove(tag) == null) {
+                ended.put(tag, event);
+            }
+        }
+    }
+
+    /** Checks each case that the record names or whose rows it changes. */
+    static void check(
+            OpenedRecord record, List<CommittedValue> values, RowValidator rows, RecordIndex index, CommitConformance models)
+            throws InvalidRecordException {
+        Set<String> numbers = new TreeSet<>(record.part().cases());
+        STATE_TABLES.forEach(table -> rows.changedRows(table).forEach(row -> numbers.add(row.owner.caseNumber())));
+        numbers.remove("");
+        for (String number : numbers) {
+            CaseRowRules rules = new CaseRowRules(record, rows, models, number, index.findSalt(record, number).orElseThrow());
+            rules.checkCase();
+            rules.checkTasks();
+            rules.checkTokens();
+            rules.checkTimers();
+            new CaseValueRules(record, rules, index).check(values);
+        }
+    }
+
+    String number() {
+        return number;
+    }
+
+    RowValidator rows() {
+        return rows;
+    }
+
+    List<RowChange> changes(String table) {
+        return rows.changedRows(table).stream()
+                .filter(row -> row.owner.caseNumber().equals(number))
+                .map(RowChangeSet.Entry::toChange)
+                .toList();
+    }
+
+    Optional<ModelElement> findElement(ParsedTransition event) {
+        return findElement(event, event.text("element"));
+    }
+
+    private Optional<ModelElement> findElement(ParsedTransition inProcess, String element) {
+        return models.findElement(inProcess.inherited("model"), inProcess.inherited("process"), element);
+    }
+
+    boolean has(String types) {
+        return events.stream().anyMatch(event -> event.type().matches(types));
+    }
+
+    /** Its service decides who owns the case, so it must be the process that the case runs. */
+    private void checkCase() throws InvalidRecordException {
+        RowChange file = rows.find("CH_CASE", number);
+        Optional<ParsedTransition> start = events.stream()
+                .filter(event -> event.type().equals("started") && !event.members().has("instance"))
+                .findFirst();
+        require(!file.isDelete() && file.isInsert() == start.isPresent(), Rule.ROWS, "its case's row and its start differ");
+        RowChange.Row row = file.row();
+        if (file.isInsert()) {
+            String applicant = events.stream()
+                    .filter(event -> OPENED_FOR.contains(event.type()) && event.members().has("for"))
+                    .map(event -> event.text("for"))
+                    .findFirst()
+                    .orElse(record.actor("key"));
+            require(
+                    row.text("SERVICE_").equals(start.orElseThrow().inherited("process"))
+                            && (row.text("APPLICANT_").equals(Actor.NO_APPLICANT)
+                                    || RecordDigests.personKey(salt, row.text("APPLICANT_")).equals(applicant)),
+                    Rule.ROWS,
+                    "its case has another service or applicant than its events");
+        }
+        require(
+                !file.updates("SERVICE_", "APPLICANT_", "ORG_", "ROOT_ID_", "DEFINITION_ID_", "STARTED_AT_", "FILED_BY_"),
+                Rule.ROWS,
+                "it changes whose case it is");
+        String status = events.stream()
+                .filter(event -> event.type().equals("status"))
+                .map(event -> event.members().at("/facts/status").asString(""))
+                .reduce((_, last) -> last)
+                .orElse(file.before().map(old -> old.text("STATUS_")).orElse("OPEN"));
+        boolean ends = ended.containsKey("") || start.isPresent() && !started.containsKey("");
+        require(
+                row.text("STATUS_").equals(status) && ends == (file.isInsert() ? row.get("ENDED_AT_") != null : file.updates("ENDED_AT_")),
+                Rule.ROWS,
+                "its case has another status or end than its events");
+    }
+
+    private void checkTasks() throws InvalidRecordException {
+        Map<String, String> inserted = new HashMap<>();
+        Map<String, String> deleted = new HashMap<>();
+        for (RowChange task : changes("ACT_RU_TASK")) {
+            require(!task.updates("TASK_DEF_KEY_", "PROC_INST_ID_", "PROC_DEF_ID_"), Rule.ROWS, "it turns a task into another");
+            require(
+                    !task.updates("ASSIGNEE_") || has("claimed|assigned|released|delegated|stood-in|party-joined"),
+                    Rule.ROWS,
+                    "it reassigns a task without saying so");
+            if (task.isInsert() || task.isDelete()) {
+                RowChange execution = rows.find("ACT_RU_EXECUTION", task.row().text("EXECUTION_ID_"));
+                RowChange.Row token = (task.isInsert() ? execution.after() : execution.before()).orElseThrow();
+                String tag = tagOf(token);
+                require(token.text("ACT_ID_").equals(task.row().text("TASK_DEF_KEY_")), Rule.ROWS, "its tasks differ from its tokens");
+                require(
+                        (task.isInsert() ? inserted : deleted).put(tag, task.row().text("TASK_DEF_KEY_")) == null,
+                        Rule.ROWS,
+                        "it has two tasks for one step");
+            }
+        }
+        require(
+                inserted.equals(userTasks(started)) && deleted.equals(userTasks(ended)),
+                Rule.ROWS,
+                "its tasks differ from its events");
+        for (RowChange link : changes("ACT_RU_IDENTITYLINK")) {
+            RowChange task = rows.find("ACT_RU_TASK", link.row().text("TASK_ID_"));
+            require(link.isDelete() ? task.isDelete() : task.isInsert() && isCandidate(link.row(), task.row()),
+                    Rule.ROWS,
+                    "it offers a task to another group than the model");
+        }
+    }
+
+    private Map<String, String> userTasks(Map<String, ParsedTransition> activities) {
+        return activities.entrySet().stream()
+                .filter(activity -> findElement(activity.getValue()).filter(ModelElement::isUserTask).isPresent())
+                .collect(Collectors.toMap(Map.Entry::getKey, activity -> activity.getValue().text("element")));
+    }
+
+    /** A variable may narrow a group, such as {@code council} to {@code council-tax}. */
+    private boolean isCandidate(RowChange.Row link, RowChange.Row task) {
+        String tag = tagOf(rows.find("ACT_RU_EXECUTION", task.text("EXECUTION_ID_")).row());
+        Set<String> groups = findElement(started.get(tag)).orElseThrow().groups();
+        return groups.isEmpty() || groups.stream().anyMatch(group -> (link.text("GROUP_ID_") + "-").startsWith(group + "-"));
+    }
+
+    private String tagOf(RowChange.Row execution) {
+        return RecordDigests.activityTag(salt, execution.text("ACT_INST_ID_"));
+    }
+
+    /** A token is an execution in an activity instance. The engine moves tokens between executions when branches join. */
+    private void checkTokens() throws InvalidRecordException {
+        Map<String, String> before = new HashMap<>();
+        Map<String, String> after = new HashMap<>();
+        for (RowChange execution : changes("ACT_RU_EXECUTION")) {
+            require(
+                    !execution.updates("PROC_INST_ID_", "PROC_DEF_ID_", "ROOT_PROC_INST_ID_", "BUSINESS_KEY_"),
+                    Rule.ROWS,
+                    "it moves a token to another process");
+            execution.before().filter(CaseRowRules::isToken).ifPresent(row -> before.put(tagOf(row), row.text("ACT_ID_")));
+            execution.after().filter(CaseRowRules::isToken).ifPresent(row -> after.put(tagOf(row), row.text("ACT_ID_")));
+        }
+        for (Map.Entry<String, String> token : after.entrySet()) {
+            String element = Optional.ofNullable(started.get(token.getKey()))
+                    .map(start -> start.text("element"))
+                    .orElse(before.get(token.getKey()));
+            require(token.getValue().equals(element) && !ended.containsKey(token.getKey()), Rule.ROWS, "it has a token that no event explains");
+        }
+        for (String tag : before.keySet()) {
+            require(after.containsKey(tag) || ended.containsKey(tag), Rule.ROWS, "it drops a token without an event");
+        }
+    }
+
+    private static boolean isToken(RowChange.Row execution) {
+        return !execution.text("ACT_ID_").isEmpty()
+                && execution.text("ACT_INST_ID_").startsWith(execution.text("ACT_ID_") + ":");
+    }
+
+    /** The checker rejects a timer that fires early, whatever its row says. */
+    private void checkTimers() throws InvalidRecordException {
+        Set<String> inserted = new HashSet<>();
+        for (RowChange job : changes("ACT_RU_JOB")) {
+            require(!job.updates("HANDLER_TYPE_", "PROCESS_INSTANCE_ID_"), Rule.ROWS, "it turns a job into another");
+            if (!job.row().text("HANDLER_TYPE_").startsWith("timer-")) {
+                continue;
+            }
+            String element = job.row().text("HANDLER_CFG_").split("\\$")[0];
+            if (job.isInsert()) {
+                inserted.add(element);
+                require(
+                        events.stream().anyMatch(event -> findElement(event, element).filter(ModelElement::isTimer).isPresent())
+                                || events.isEmpty(),
+                        Rule.ROWS,
+                        "it sets a timer that its model does not have");
+            }
+            require(!job.isDelete() || has("started|passed|completed|cancelled"), Rule.ROWS, "it drops a timer without an event");
+            require(
+                    !job.updates("DUEDATE_") || has("deadlines|clock-.*|job-failed|incident|retried"),
+                    Rule.ROWS,
+                    "it moves a timer without an event");
+        }
+        for (ParsedTransition start : started.values()) {
+            require(
+                    inserted.contains(start.text("element")) || findElement(start).filter(ModelElement::isTimer).isEmpty(),
+                    Rule.ROWS,
+                    "it waits for a timer that it does not set");
+        }
+    }
+}

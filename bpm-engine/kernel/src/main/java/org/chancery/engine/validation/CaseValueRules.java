@@ -1,0 +1,231 @@
+package org.chancery.engine.validation;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.conformance.ModelElement;
+import org.chancery.ledger.MemberSignature;
+import org.chancery.engine.spi.conformance.RowChange;
+import java.util.List;
+import java.util.HashSet;
+import java.util.Map;
+import org.chancery.engine.spi.record.ParsedTransition;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.Optional;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.api.value.StoredVariable;
+import java.util.HashMap;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.engine.api.value.CaseValueCodec;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.ledger.Violation.Rule;
+
+/**
+ * Compares the variables and personal fields of one case with the record's events. It also keeps the case's owner from
+ * replacing an answer that another organisation's user has given, unless the model provides for that. Not thread-safe.
+ */
+final class CaseValueRules {
+    private static final String ANSWER = "answer ";
+    /** The engine derives these from the position of an instance in its loop, and records no event for them. */
+    private static final Set<String> LOOP_VARIABLES = Set.of("loopCounter", "nrOfActiveInstances", "nrOfCompletedInstances");
+
+    private final OpenedRecord record;
+    private final CaseRowRules file;
+    private final RecordIndex index;
+    /** The values that the events state, by name. */
+    private final Map<String, List<Predicate<StoredVariable>>> variables = new HashMap<>();
+    /** The commitments of the personal fields that the events state. */
+    private final Map<String, String> fields = new HashMap<>();
+
+    CaseValueRules(OpenedRecord record, CaseRowRules file, RecordIndex index) {
+        this.record = record;
+        this.file = file;
+        this.index = index;
+    }
+
+    void check(List<CommittedValue> committed) throws InvalidRecordException {
+        collectStatedValues(committed);
+        checkVariables();
+        checkFields();
+        checkAnswers();
+    }
+
+    private void collectStatedValues(List<CommittedValue> committed) {
+        for (CommittedValue value : committed) {
+            ParsedTransition event = record.transitions().get(value.transition());
+            if (isOwn(event, "entered")) {
+                fields.put(value.name(), value.opened().orElseThrow().value());
+            } else if (isOwn(event, "variable")) {
+                String text = value.opened().orElseThrow().value();
+                state(value.name(), stored -> stored.toString().equals(text));
+            }
+        }
+        record.transitions().stream()
+                .filter(event -> isOwn(event, "variable"))
+                .forEach(event -> event.members().path("facts").forEachEntry((name, fact) -> state(
+                        name,
+                        stored -> !stored.isPersonal() && CaseValues.areEqual(stored.value(), CaseValueCodec.decode(fact)))));
+    }
+
+    private boolean isOwn(ParsedTransition event, String type) {
+        return event.type().equals(type) && file.rows().caseNumber(event).equals(file.number());
+    }
+
+    private void state(String name, Predicate<StoredVariable> value) {
+        variables.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
+    }
+
+    private boolean isStated(String name, StoredVariable value) {
+        return variables.getOrDefault(name, List.of()).stream().anyMatch(stated -> stated.test(value));
+    }
+
+    /** Screens read the history of an ended case, and the running rows of an open one. */
+    private void checkVariables() throws InvalidRecordException {
+        for (RowChange variable : file.changes("ACT_RU_VARIABLE")) {
+            RowChange.Row row = variable.row();
+            require(!variable.updates("NAME_", "PROC_INST_ID_"), Rule.ROWS, "it renames a variable");
+            if (variable.isDelete()) {
+                require(file.has("passed|completed|cancelled"), Rule.ROWS, "it drops a variable without an event");
+            } else if (variable.isInsert() || variable.updates("TYPE_", "TEXT_", "TEXT2_", "LONG_", "DOUBLE_")) {
+                requireStated(row.text("NAME_"), row.get("TYPE_"), row.get("TEXT_"), row.get("LONG_"));
+            }
+        }
+        String root = file.rows().find("CH_CASE", file.number()).row().text("ROOT_ID_");
+        Map<Object, StoredVariable> latest = new HashMap<>();
+        for (RowImage row : record.part().history().getOrDefault(root, List.of())) {
+            if (row.table().name().equals("ACT_HI_DETAIL") && row.value("VAR_TYPE_") != null) {
+                latest.put(
+                        row.value("VAR_INST_ID_"),
+                        requireStated((String) row.value("NAME_"), row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_")));
+            }
+        }
+        for (RowImage row : record.part().history().getOrDefault(root, List.of())) {
+            if (row.table().name().equals("ACT_HI_VARINST") && row.value("VAR_TYPE_") != null && latest.containsKey(row.key()[0])) {
+                require(
+                        toVariable(row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_")).equals(latest.get(row.key()[0])),
+                        Rule.ROWS,
+                        "its history has two values of a variable");
+            }
+        }
+        for (Map.Entry<Object, StoredVariable> value : latest.entrySet()) {
+            Optional<RowChange.Row> row = file.rows().find("ACT_RU_VARIABLE", value.getKey()).after();
+            require(
+                    row.isEmpty() || toVariable(row.get().get("TYPE_"), row.get().get("TEXT_"), row.get().get("LONG_")).equals(value.getValue()),
+                    Rule.ROWS,
+                    "a variable does not end with its last value");
+        }
+    }
+
+    private StoredVariable requireStated(String name, Object type, Object text, Object number) throws InvalidRecordException {
+        StoredVariable value = toVariable(type, text, number);
+        require(
+                isStated(name, value) || LOOP_VARIABLES.contains(name) || isLoopElement(name),
+                Rule.ROWS,
+                "no event states its value of " + name);
+        return value;
+    }
+
+    private boolean isLoopElement(String name) {
+        return record.transitions().stream()
+                .filter(event -> event.members().has("index"))
+                .flatMap(event -> file.findElement(event).stream())
+                .anyMatch(element -> element.loopVariable().equals(name));
+    }
+
+    /** A commitment covers a number's text, but the engine reads the other column. */
+    private static StoredVariable toVariable(Object type, Object text, Object number) throws InvalidRecordException {
+        require(text == null || number == null || text.equals(number.toString()), Rule.ROWS, "a variable has two values");
+        return StoredVariable.ofRow(type, text, number);
+    }
+
+    private void checkFields() throws InvalidRecordException {
+        for (RowChange field : file.changes("CH_FIELD")) {
+            require(
+                    !field.isDelete() && field.row().text("COMMITMENT_").equals(fields.get(field.row().text("FIELD_"))),
+                    Rule.ROWS,
+                    "no event states its personal field " + field.row().text("FIELD_"));
+        }
+        for (Map.Entry<String, String> stated : fields.entrySet()) {
+            require(
+                    file.rows().find("CH_FIELD", file.number(), stated.getKey()).after()
+                            .filter(row -> row.text("COMMITMENT_").equals(stated.getValue()))
+                            .isPresent(),
+                    Rule.ROWS,
+                    "it does not store the personal field " + stated.getKey());
+        }
+    }
+
+    /**
+     * A guest's organisation has compared the record with its user's form. The owner's own records need a reason in the
+     * model to set a name that a guest has set: the completed task's form, a mapping, or the step that is running.
+     */
+    private void checkAnswers() throws InvalidRecordException {
+        boolean byGuest = record.signature(MemberSignature.Role.USER).isPresent()
+                && record.signature(MemberSignature.Role.EXECUTOR).isPresent();
+        int firstStep = record.firstStep();
+        Set<String> allowed = new HashSet<>();
+        for (int number : record.decisions()) {
+            allowed.addAll(findEditableFields(record.transitions().get(number)));
+        }
+        Set<String> supplied = new HashSet<>();
+        for (ParsedTransition event : record.transitions()) {
+            if (event.type().matches("started|passed|completed")) {
+                file.findElement(event).ifPresent(element -> supplied.addAll(element.suppliedNames()));
+            }
+        }
+        for (int number = 0; number < record.transitions().size(); number++) {
+            ParsedTransition event = record.transitions().get(number);
+            if (!isOwn(event, "entered") && !isOwn(event, "variable") || event.members().has("mapping")) {
+                continue;
+            }
+            boolean submitted = number < firstStep || event.type().equals("entered");
+            for (String name : namesIn(event)) {
+                if (byGuest && submitted && isSubmission()) {
+                    file.rows().remember(ANSWER + file.number() + " " + name);
+                } else {
+                    require(
+                            !file.rows().remembers(ANSWER + file.number() + " " + name)
+                                    || !byGuest && submitted && allowed.contains(name)
+                                    || event.type().equals("variable") && supplied.contains(name),
+                            Rule.AUTHORITY,
+                            "it replaces another organisation's answer " + name);
+                }
+            }
+        }
+    }
+
+    /** The guest's organisation compares no values for other commands. */
+    private boolean isSubmission() {
+        return !record.decisions().isEmpty()
+                || file.rows().find("CH_CASE", file.number()).isInsert()
+                || record.has("request-closed");
+    }
+
+    private static List<String> namesIn(ParsedTransition event) {
+        return Stream.of("set", "facts")
+                .flatMap(member -> event.members().path(member).propertyNames().stream())
+                .map(name -> name.replaceFirst("\\[\\d+]$", ""))
+                .toList();
+    }
+
+    /** Returns nothing unless the event names the deployed form of its task. */
+    private List<String> findEditableFields(ParsedTransition completion) {
+        return index.findFile(completion.text("form"))
+                .map(JsonCodec::parse)
+                .filter(form -> file.findElement(completion).map(ModelElement::form).equals(Optional.of(form.path("id").asString(""))))
+                .stream()
+                .flatMap(CaseValueRules::components)
+                .filter(field -> !field.path("readonly").asBoolean(false) && !field.path("disabled").asBoolean(false))
+                .map(field -> field.path("key").asString(field.path("path").asString("")))
+                .toList();
+    }
+
+    private static Stream<JsonNode> components(JsonNode parent) {
+        return parent.path("components").valueStream().flatMap(child -> Stream.concat(Stream.of(child), components(child)));
+    }
+}

@@ -1,0 +1,217 @@
+package org.chancery.engine.validation;
+import java.util.Set;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.engine.api.json.JsonCodec;
+import java.util.Optional;
+import java.util.HashSet;
+import java.util.Locale;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.OpenedRecord;
+import java.util.Map;
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.ledger.Violation.Rule;
+
+/**
+ * Finds the owner of each row that a record writes, and checks that its executor is that owner. A row must also refer only
+ * to the executor's rows, or a query for another organisation's case could find it. Not thread-safe.
+ */
+final class OwnershipRules {
+    private static final String PERSON = "person ";
+    /** The tables to which a term of each kind refers by primary key. */
+    private static final Map<String, String> REFERENCES = Map.of(
+            "case", "CH_CASE", "root", "CH_CASE_SALT", "execution", "ACT_RU_EXECUTION", "task", "ACT_RU_TASK");
+
+    private final InstalledSchema schema = InstalledSchema.INSTANCE;
+    private final ValidatorStateFile state;
+    private final MemberRoster roster;
+    private final OpenedRecord record;
+    private final RowChangeSet rows;
+    /** The rows whose owner is being looked up, or has been. */
+    private final Set<RowChangeSet.Entry> visited = new HashSet<>();
+
+    /** Gives every row its owner. */
+    OwnershipRules(ValidatorStateFile state, MemberRoster roster, OpenedRecord record, RowChangeSet rows) {
+        this.state = state;
+        this.roster = roster;
+        this.record = record;
+        this.rows = rows;
+        rows.written().forEach(this::findOwner);
+    }
+
+    /** Returns empty for a missing row, and for a new one that is reached from itself. */
+    private Optional<RowOwner> findOwner(RowChangeSet.Entry row) {
+        if (row.values != null && row.written && visited.add(row)) {
+            OwnershipPolicy policy = schema.policies().forRow(row);
+            if (row.owner == null || policy.terms().stream().anyMatch(term -> isUpdated(row, term.column()))) {
+                row.owner = Stream.concat(policy.terms().stream(), policy.fallbacks().stream())
+                        .map(term -> resolve(term, row))
+                        .flatMap(Optional::stream)
+                        .findFirst()
+                        .orElse(RowOwner.of(RowOwner.Type.NOBODY));
+            }
+        }
+        return Optional.ofNullable(row.owner);
+    }
+
+    private static boolean isUpdated(RowChangeSet.Entry row, String column) {
+        return !column.isEmpty() && row.toChange().updates(column);
+    }
+
+    private Optional<RowOwner> resolve(OwnershipPolicy.Term term, RowChangeSet.Entry row) {
+        if (term.column().isEmpty()) {
+            return Optional.of(switch (term.kind()) {
+                case "portal" -> RowOwner.PORTAL;
+                case "creator" -> row.before.map(StoredRow::owner).orElseGet(this::findCreator);
+                default -> RowOwner.of(RowOwner.Type.valueOf(term.kind().toUpperCase(Locale.ROOT)));
+            });
+        }
+        return valueOf(term, row).flatMap(value -> switch (term.kind()) {
+            case "service" ->
+                Optional.of(new RowOwner(
+                        RowOwner.Type.SERVICE, value, row.table.name().equals("CH_CASE") ? (String) row.key[0] : ""));
+            case "department" -> Optional.of(RowOwner.department(value));
+            case "person" -> findPerson(value);
+            case "custodian" -> findCustodian(term.table(), value);
+            default -> findOwner(referredRow(term, value));
+        });
+    }
+
+    private static Optional<String> valueOf(OwnershipPolicy.Term term, RowChangeSet.Entry row) {
+        return Optional.ofNullable((String) row.values[row.table.indexOf(term.column())]).filter(value -> !value.isEmpty());
+    }
+
+    private RowChangeSet.Entry referredRow(OwnershipPolicy.Term term, String key) {
+        return rows.find(schema.tables().require(REFERENCES.getOrDefault(term.kind(), term.table())), key);
+    }
+
+    /** Returns the record's case, or else its user's department, unless another organisation has executed it. */
+    private RowOwner findCreator() {
+        String executor = record.executor();
+        return record.part().cases().stream()
+                .findFirst()
+                .flatMap(this::findCase)
+                .or(() -> Optional.of(record.actor("org")).filter(code -> !code.isEmpty()).map(RowOwner::department))
+                .filter(owner -> executor.isEmpty() || isExecutor(owner))
+                .orElse(new RowOwner(RowOwner.Type.MEMBER, executor, ""));
+    }
+
+    Optional<RowOwner> findCase(String number) {
+        return findOwner(rows.find(schema.tables().require("CH_CASE"), number));
+    }
+
+    Optional<RowOwner> findRoot(String root) {
+        return findOwner(rows.find(schema.tables().require("CH_CASE_SALT"), root));
+    }
+
+    private Optional<RowOwner> findPerson(String person) {
+        return state.get(PERSON + person).map(code -> RowOwner.department(new String(code, StandardCharsets.UTF_8)));
+    }
+
+    /** A declaration is a form whose rules are in one member. */
+    Optional<RowOwner> findCustodian(String declarations, String name) {
+        return rows.find(schema.tables().require(declarations), name)
+                .after()
+                .flatMap(row -> JsonCodec.parse(row.text("FILE_"))
+                        .valueStream()
+                        .map(rules -> rules.path("custodian").asString(""))
+                        .filter(code -> !code.isEmpty())
+                        .findFirst())
+                .map(RowOwner::department);
+    }
+
+    boolean isExecutor(RowOwner owner) {
+        return owner.type() == RowOwner.Type.ANYONE
+                || owner.member(roster).map(MemberRoster.Member::name).equals(Optional.of(record.executor()));
+    }
+
+    void check() throws InvalidRecordException {
+        Optional<RowOwner> user = record.part().actor().flatMap(this::findPerson);
+        require(
+                user.isEmpty() || user.get().member(roster).equals(roster.findByDepartment(record.actor("org"))),
+                Rule.AUTHORITY,
+                "its user belongs to another organisation");
+        for (String number : record.part().cases()) {
+            requireExecutor(findCase(number).orElse(RowOwner.of(RowOwner.Type.NOBODY)), "a case");
+        }
+        for (RowChangeSet.Entry row : rows.written()) {
+            if (row.isChanged() || row.archived) {
+                check(row);
+            }
+        }
+    }
+
+    private void check(RowChangeSet.Entry row) throws InvalidRecordException {
+        String what = "a row of " + row.table.name();
+        Optional<OwnershipPolicy> exception = schema.policies().forColumns(row);
+        if (exception.isPresent() && !row.archived) {
+            OwnershipPolicy.Term term = exception.get().terms().getFirst();
+            boolean wasOwned = !term.column().isEmpty() && row.before.filter(old -> !old.text(term.column()).isEmpty()).isPresent();
+            requireExecutor(
+                    wasOwned && isUpdated(row, term.column())
+                            ? row.before.orElseThrow().owner()
+                            : resolve(term, row).orElse(RowOwner.of(RowOwner.Type.ANYONE)),
+                    what);
+            return;
+        }
+        if (row.before.isPresent()) {
+            requireExecutor(row.before.get().owner(), what);
+        }
+        if (row.values == null || row.before.isEmpty() && row.owner.type() == RowOwner.Type.APPEND) {
+            return;
+        }
+        requireExecutor(row.owner, what);
+        for (OwnershipPolicy.Term term : schema.policies().forRow(row).terms()) {
+            if (!term.column().isEmpty() && (row.before.isEmpty() || isUpdated(row, term.column()))) {
+                Optional<RowOwner> named = resolve(term, row);
+                require(
+                        named.isPresent() || term.kind().equals("person") || valueOf(term, row).isEmpty(),
+                        Rule.ROWS,
+                        what + " refers to nothing in " + term.column());
+                checkReference(row, named);
+            }
+        }
+        for (var reference : schema.constraints().get(row.table.name()).references().entrySet()) {
+            if (row.values[reference.getKey()] instanceof String key && row.owner.type() != RowOwner.Type.ANYONE) {
+                checkReference(
+                        row,
+                        findOwner(rows.find(reference.getValue(), key))
+                                .filter(_ -> !reference.getValue().name().matches("ACT_RE_.*|ACT_RU_JOBDEF")));
+            }
+        }
+    }
+
+    private void checkReference(RowChangeSet.Entry row, Optional<RowOwner> other) throws InvalidRecordException {
+        if (other.isPresent()) {
+            requireExecutor(other.get(), "what a row of " + row.table.name() + " refers to");
+        }
+    }
+
+    void requireExecutor(RowOwner owner, String what) throws InvalidRecordException {
+        if (!isExecutor(owner)) {
+            throw owner.member(roster)
+                    .map(member -> new InvalidRecordException(Rule.AUTHORITY, what + " belongs to " + member.name()))
+                    .orElseGet(() -> new InvalidRecordException(Rule.SHARED_CHANGE, what + " belongs to no one organisation"));
+        }
+    }
+
+    /** Remembers each person's department: that of their account, or else the first in which they have acted or applied. */
+    void store() {
+        record.part().actor().filter(person -> !state.contains(PERSON + person))
+                .ifPresent(person -> storePerson(person, record.actor("org")));
+        for (RowChangeSet.Entry row : rows.written()) {
+            if (row.table.name().matches("CH_ACCOUNT|CH_STAFF") && row.values != null && row.owner.type() == RowOwner.Type.DEPARTMENT) {
+                storePerson((String) row.key[0], row.owner.name());
+            } else if (row.table.name().equals("CH_CASE") && row.before.isEmpty()) {
+                row.after()
+                        .filter(file -> !state.contains(PERSON + file.text("APPLICANT_")))
+                        .ifPresent(file -> storePerson(file.text("APPLICANT_"), file.text("ORG_")));
+            }
+        }
+    }
+
+    private void storePerson(String person, String department) {
+        state.put(PERSON + person, department.getBytes(StandardCharsets.UTF_8));
+    }
+}

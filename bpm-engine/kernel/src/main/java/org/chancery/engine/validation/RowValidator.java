@@ -1,0 +1,277 @@
+package org.chancery.engine.validation;
+import org.chancery.engine.spi.record.RecordDigests;
+import java.util.Optional;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.ledger.MemberScope;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
+import java.util.Set;
+import org.chancery.ledger.MemberRoster;
+import java.util.HashMap;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.ledger.Leaf;
+import org.chancery.engine.rowimage.SchemaVersions;
+import java.util.HashSet;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.chancery.engine.rowimage.GatedSchema;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.rowimage.RowImage;
+import java.util.Objects;
+import org.chancery.engine.rowimage.SchemaModules;
+import java.util.stream.Collectors;
+import java.util.Map;
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.ledger.Violation.Rule;
+
+/**
+ * Validates the rows of one record on a shared ledger, against a copy of all rows that is built from the log. Nothing is
+ * stored before {@link #store}. Not thread-safe.
+ */
+final class RowValidator implements RecordedRows {
+    /** Recovery reads the latest markers, so archiving must leave this many. */
+    private static final long RETAINED_MARKERS = 2_000;
+
+    private static final String ACCOUNT_SEQUENCE = "account sequence";
+    private static final String ARCHIVED = "archived ";
+    private static final String HISTORY = "history ";
+    /** The history tables in which nodes look up a row's case by its id. */
+    private static final Set<String> INDEXED_HISTORY = Set.of("ACT_HI_PROCINST", "ACT_HI_TASKINST");
+
+    private final GatedSchema tables = InstalledSchema.INSTANCE.tables();
+    private static final List<RowRuleExtension> MODULES = EngineModules.installed().stream()
+            .filter(RowRuleExtension.class::isInstance)
+            .map(RowRuleExtension.class::cast)
+            .toList();
+
+    private final ValidatorStateFile state;
+    private final MemberRoster roster;
+    private final Map<String, List<RowChangeSet.Entry>> changed;
+    private final Set<String> remembered = new HashSet<>();
+    private final Map<String, String> caseNumbers = new HashMap<>();
+    private final Leaf leaf;
+    private final OpenedRecord record;
+    private final RowChangeSet rows;
+    private final OwnershipRules owners;
+
+    RowValidator(ValidatorStateFile state, RecordIndex index, MemberRoster roster, Leaf leaf, OpenedRecord record) {
+        this.state = state;
+        this.leaf = leaf;
+        this.record = record;
+        rows = new RowChangeSet(state, InstalledSchema.INSTANCE.constraints());
+        rows.apply(record.part());
+        owners = new OwnershipRules(state, roster, record, rows);
+        this.roster = roster;
+        changed = rows.written().stream()
+                .filter(RowChangeSet.Entry::isChanged)
+                .collect(Collectors.groupingBy(row -> row.table.name()));
+        record.part().cases().forEach(number -> index.findSalt(record, number)
+                .ifPresent(salt -> caseNumbers.put(RecordDigests.pseudonym(salt, number), number)));
+    }
+
+    @Override
+    public List<ParsedTransition> events() {
+        return record.transitions();
+    }
+
+    @Override
+    public List<RowChange> changes(String table) {
+        return changedRows(table).stream().map(RowChangeSet.Entry::toChange).toList();
+    }
+
+    List<RowChangeSet.Entry> changedRows(String table) {
+        return changed.getOrDefault(table, List.of());
+    }
+
+    @Override
+    public RowChange find(String table, Object... key) {
+        return rows.find(tables.require(table), key).toChange();
+    }
+
+    @Override
+    public String caseNumber(ParsedTransition event) {
+        return caseNumbers.getOrDefault(event.inherited("case"), "");
+    }
+
+    @Override
+    public MemberScope executor() {
+        return new MemberScope(Optional.of(roster), roster.findByName(record.executor()).orElseThrow().node());
+    }
+
+    @Override
+    public boolean ownsCase(String number) {
+        return owners.findCase(number).filter(owners::isExecutor).isPresent();
+    }
+
+    /** Notes a fact for later records, if this one is stored. */
+    void remember(String fact) {
+        remembered.add(fact);
+    }
+
+    boolean remembers(String fact) {
+        return remembered.contains(fact) || state.contains(fact);
+    }
+
+    void check() throws InvalidRecordException {
+        long base = record.header().path("base").asLong(0);
+        require(base <= leaf.index(), Rule.FORMAT, "it was executed on a longer log");
+        for (RowChangeSet.Entry row : rows.written()) {
+            require(
+                    row.before.stream().allMatch(old -> old.version() < base),
+                    Rule.CONFLICT,
+                    "a row of " + row.table.name() + " has changed since it was executed");
+        }
+        require(rows.problem().isEmpty(), Rule.ROWS, rows.problem().orElse(""));
+        checkSchemaVersions();
+        owners.check();
+        checkArchive();
+        checkCounters();
+        checkHistory();
+        for (RowRuleExtension module : MODULES) {
+            module.checkRows(this);
+        }
+    }
+
+    /** A node's database lacks the tables of a feature that is not enabled. */
+    private void checkSchemaVersions() throws InvalidRecordException {
+        for (Map.Entry<String, Integer> needed : record.part().versions().entrySet()) {
+            String module = needed.getKey();
+            boolean implied = needed.getValue() == SchemaVersions.FIRST
+                    && (!SchemaModules.features().contains(module)
+                            || !isActive("core/1") && ActiveSchemaVersion.UNRECORDED_FEATURES.contains(module));
+            require(implied || isActive(module + "/" + needed.getValue()), Rule.ROWS, "its version of " + module + " is not active");
+        }
+    }
+
+    private boolean isActive(String version) {
+        return rows.find(tables.require("CH_REGISTER"), "chancery.schema", version).isLive();
+    }
+
+    private void checkArchive() throws InvalidRecordException {
+        for (Map.Entry<String, List<RowImage>> group : record.part().archived().entrySet()) {
+            String number = owners.findRoot(group.getKey()).map(RowOwner::caseNumber).orElse("");
+            RowChangeSet.Entry file = rows.find(tables.require("CH_CASE"), number);
+            require(
+                    file.written
+                            && file.archived
+                            && file.after().orElseThrow().get("ENDED_AT_") != null
+                            && group.getValue().stream().allMatch(row -> caseOf(row).equals(number)),
+                    Rule.ROWS,
+                    "it archives something other than an ended case");
+        }
+        Map<String, Long> restored = record.part().restored().stream()
+                .collect(Collectors.groupingBy(this::caseOf, Collectors.counting()));
+        for (Map.Entry<String, Long> count : restored.entrySet()) {
+            require(state.getLong(ARCHIVED + count.getKey()) == count.getValue(), Rule.ROWS, "it restores a part of a case");
+        }
+        RowChangeSet.Entry archive = rows.find(tables.require("CH_ARCHIVE"), 0L);
+        long oldest = archive.after().map(row -> row.number("MARKERS_FROM_")).orElse(-1L);
+        if (archive.isChanged() || !record.part().archived().isEmpty()) {
+            StoredRow old = archive.before.orElseThrow();
+            require(
+                    archive.after().filter(row -> row.number("RECORDS_") == old.number("RECORDS_") + 1).isPresent()
+                            && oldest >= old.number("MARKERS_FROM_")
+                            && oldest <= Math.max(old.number("MARKERS_FROM_"), leaf.index() - RETAINED_MARKERS),
+                    Rule.ROWS,
+                    "it miscounts the archive");
+        }
+        for (RowImage image : record.part().images()) {
+            if (GatedSchema.isMarkerTable(image.table().name())) {
+                require(
+                        image.table().name().equals("CH_LEAF")
+                                && image.change() == RowImage.Change.DELETE
+                                && rows.find(image.table(), image.key()).before.stream()
+                                        .allMatch(marker -> marker.number("LEAF_") > 0
+                                                && marker.number("LEAF_") < oldest
+                                                && !marker.text("KIND_").equals("deployment")),
+                        Rule.ROWS,
+                        "it changes a leaf's marker");
+            }
+        }
+    }
+
+    private String caseOf(RowImage image) {
+        return rows.find(image.table(), image.key()).before.map(row -> row.owner().caseNumber()).orElse("");
+    }
+
+    /** Every organisation uses the counters, and numbers the changes of accounts, so none may repeat or skip a value. */
+    private void checkCounters() throws InvalidRecordException {
+        long sequence = state.getLong(ACCOUNT_SEQUENCE);
+        Map<Object, Long> counters = new HashMap<>();
+        for (RowImage image : record.part().images()) {
+            if (image.table().name().equals("CH_ACCOUNT")) {
+                require(
+                        Long.valueOf(++sequence).equals(image.value("SEQUENCE_")) && image.value("ORG_") != null,
+                        Rule.ROWS,
+                        "it changes an account without its department or the next number");
+            } else if (image.table().name().equals("CH_COUNTER") && !image.isLock()) {
+                long last = rows.find(image.table(), image.key()).before.map(row -> row.number("VALUE_")).orElse(0L);
+                require(
+                        Long.valueOf(last + counters.merge(image.key()[0], 1L, Long::sum)).equals(image.value("VALUE_")),
+                        Rule.ROWS,
+                        "it does not advance a counter by one");
+            }
+        }
+    }
+
+    private void checkHistory() throws InvalidRecordException {
+        for (Map.Entry<String, List<RowImage>> group : record.part().history().entrySet()) {
+            String root = group.getKey();
+            if (!root.isEmpty()) {
+                owners.requireExecutor(owners.findRoot(root).orElse(RowOwner.of(RowOwner.Type.NOBODY)), "a case's history");
+            }
+            Set<Object> instances = new HashSet<>();
+            for (RowImage row : group.getValue()) {
+                String table = row.table().name();
+                require(
+                        (table.startsWith("ACT_HI_") || table.equals("ACT_GE_BYTEARRAY"))
+                                && Objects.requireNonNullElse(row.value("ROOT_PROC_INST_ID_"), root).equals(root)
+                                && (!INDEXED_HISTORY.contains(table) || isHistoryOf(root, table, row.key()[0])),
+                        Rule.ROWS,
+                        "it changes the history of another case");
+                Stream.of("PROC_INST_ID_", "PROCESS_INSTANCE_ID_").map(row::value).filter(Objects::nonNull).forEach(instances::add);
+            }
+            require(
+                    instances.stream().allMatch(instance -> isHistoryOf(root, "ACT_HI_PROCINST", instance)),
+                    Rule.ROWS,
+                    "it adds to the history of another case");
+        }
+    }
+
+    private boolean isHistoryOf(String root, String table, Object id) {
+        return state.get(HISTORY + table + id)
+                .map(stored -> new String(stored, StandardCharsets.UTF_8).equals(root))
+                .orElse(true);
+    }
+
+    /** Adds the record's changes to the copy, with the markers that each database writes for a leaf. */
+    void store() {
+        RowOwner anyone = RowOwner.of(RowOwner.Type.ANYONE);
+        addMarker("CH_LEAF", anyone, record.header().path("kind").asString(""), leaf.index(), leaf.id().toString(), leaf.term());
+        record.part().cases().forEach(number ->
+                addMarker("CH_LEAF_CASE", owners.findCase(number).orElse(anyone), number, leaf.index()));
+        record.part().archived().values().forEach(group -> state.putLong(ARCHIVED + caseOf(group.getFirst()), group.size()));
+        record.images("CH_ACCOUNT").forEach(row -> {
+            if (row.value("SEQUENCE_") instanceof Long sequence) {
+                state.putLong(ACCOUNT_SEQUENCE, sequence);
+            }
+        });
+        record.part().history().forEach((root, history) -> history.stream()
+                .filter(row -> row.change() == RowImage.Change.INSERT && INDEXED_HISTORY.contains(row.table().name()))
+                .forEach(row -> state.put(HISTORY + row.table().name() + row.key()[0], root.getBytes(StandardCharsets.UTF_8))));
+        remembered.forEach(state::add);
+        owners.store();
+        rows.store(leaf.index());
+    }
+
+    /** @param values in the order of the columns' names */
+    private void addMarker(String table, RowOwner owner, Object... values) {
+        RowImage marker = RowImage.insert(tables.require(table), values);
+        rows.apply(marker);
+        rows.find(marker.table(), marker.key()).owner = owner;
+    }
+}

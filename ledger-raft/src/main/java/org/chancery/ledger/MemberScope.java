@@ -1,0 +1,66 @@
+package org.chancery.ledger;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What this node's organisation owns. Unless the ledger is shared, that is everything. A node executes commands, jobs and
+ * background tasks only for what it owns, because the other members would reject its records. Immutable.
+ *
+ * @param shared the roster, if it has more than one organisation
+ * @param node this node's voter name
+ */
+public record MemberScope(Optional<MemberRoster> shared, String node) {
+    /** The scope on a ledger that is not shared. */
+    public static final MemberScope ALL = new MemberScope(Optional.empty(), "");
+
+    public boolean isShared() {
+        return shared.isPresent();
+    }
+
+    /** Returns this node's organisation; empty unless the ledger is shared and its roster lists this node. */
+    public Optional<MemberRoster.Member> member() {
+        return shared.flatMap(roster -> roster.findByNode(node));
+    }
+
+    /** Returns whether it owns the citizens' accounts, and whatever no other organisation does. */
+    public boolean isPortal() {
+        return owns(MemberRoster::portal);
+    }
+
+    public boolean ownsDepartment(String department) {
+        return owns(roster -> roster.ownerOfDepartment(department));
+    }
+
+    public boolean ownsService(String service) {
+        return owns(roster -> roster.ownerOfService(service));
+    }
+
+    private boolean owns(Function<MemberRoster, MemberRoster.Member> owner) {
+        return shared.map(roster -> owner.apply(roster).nodeKeys().containsKey(node)).orElse(true);
+    }
+
+    /** Returns an SQL condition: that this expression is the key of one of its services. */
+    public String serviceCondition(String service) {
+        return condition(service, MemberRoster.Member::services);
+    }
+
+    /** Returns an SQL condition: that this expression is the code of one of its departments. */
+    public String departmentCondition(String department) {
+        return condition(department, MemberRoster.Member::departments);
+    }
+
+    /** A roster's names have no quotes. */
+    private String condition(String expression, Function<MemberRoster.Member, Set<String>> owned) {
+        boolean portal = isPortal();
+        String listed = shared.stream()
+                .flatMap(roster -> roster.members().stream())
+                .filter(member -> member.nodeKeys().containsKey(node) != portal)
+                .flatMap(member -> owned.apply(member).stream())
+                .sorted()
+                .map(name -> ", '" + name + "'")
+                .collect(Collectors.joining());
+        return expression + (portal ? " not" : "") + " in ('-'" + listed + ")";
+    }
+}
