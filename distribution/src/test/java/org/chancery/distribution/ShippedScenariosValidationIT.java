@@ -1,4 +1,5 @@
 package org.chancery.distribution;
+import java.util.stream.Collectors;
 import java.util.Set;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +30,11 @@ class ShippedScenariosValidationIT {
      * The services that the how-to leaves with the portal. Also two departments in whose name the scenarios' citizen applies,
      * which no real account could.
      */
-    private static final Set<String> WITH_PORTAL = Set.of("service:identity-proofing", "service:chain-governance", "service:appeal", "service:evl", "staff", "court");
+    private static final Set<String> WITH_PORTAL = Stream.concat(
+                    Stream.of("identity-proofing identity-change chain-governance appeal evl budget-audit fund-investigation public-tender tender-amendment tender-bid tender-objection".split(" "))
+                            .map("service:"::concat),
+                    Stream.of("staff", "court"))
+            .collect(Collectors.toSet());
 
 
     static Stream<Named<ModelFiles>> packs() {

@@ -1,4 +1,5 @@
 package org.chancery.ledger;
+import java.time.Duration;
 
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,11 @@ import java.util.Set;
  * @param log the origin of the main ledger
  * @param number 1 for the first roster; each change adds one
  * @param rules the version of the rules by which members validate the entries after this roster
+ * @param maxSkew how far a record's time may be from the time on which enough organisations agree
+ * @param approvers the organisations without whose signatures no later roster approves a change
+ * @param approvals the shared changes that an organisation may make while this roster is in force
  */
-public record MemberRoster(String log, int number, int rules, List<Member> members) {
+public record MemberRoster(String log, int number, int rules, Duration maxSkew, Set<String> approvers, Set<String> approvals, List<Member> members) {
 
     /**
      * One organisation.
@@ -41,6 +45,8 @@ services = Set.copyOf(services);
     }
 
     public MemberRoster {
+        approvers = Set.copyOf(approvers);
+ approvals = Set.copyOf(approvals);
         members = List.copyOf(members);
     }
 

@@ -29,6 +29,11 @@ public record MemberScope(Optional<MemberRoster> shared, String node) {
         return owns(MemberRoster::portal);
     }
 
+    /** Returns whether it may make a shared change, which a roster's {@code approve} line describes. */
+    public boolean isApproved(String change) {
+        return shared.stream().allMatch(roster -> roster.approvals().contains(change));
+    }
+
     public boolean ownsDepartment(String department) {
         return owns(roster -> roster.ownerOfDepartment(department));
     }

@@ -27,7 +27,11 @@ public record Violation(Rule rule, String detail, Optional<String> executor) {
         CONFLICT,
         /** The application's rules do not allow its events. */
         EVENTS,
-        /** It makes a change that no organisation may make alone. */
+        /** It makes a shared change that the roster does not approve. The detail is the line that would. */
+        APPROVAL,
+        /** Its time is not that of the other organisations. */
+        TIME,
+        /** It makes a change that no organisation may make. */
         SHARED_CHANGE
     }
 

@@ -1,5 +1,7 @@
 package org.chancery.engine;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.EngineException;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;import org.chancery.engine.api.account.UserAccount;
 import java.time.Instant;
 import org.chancery.engine.api.account.AccountService;
 
@@ -311,13 +313,7 @@ class ConsortiumIT {
         String task = engine(REVENUE).tasks().inbox(TAX_ZHAO, number).getFirst().id();
         assertThatThrownBy(() -> engine(LIAR).tasks().claim(TAX_ZHAO, task))
                 .hasMessageContaining("consortium.other-member");
-        assertThatThrownBy(() -> engine(LIAR)
-                        .models()
-                        .deploy(
-                                TestActors.person("p-rogue", "psb", Actor.Role.ANALYST),
-                                "own",
-                                LicenceBundles.withoutPublicFacts().resources()))
-                .hasMessageContaining("consortium.shared-change");
+        assertThatThrownBy(() -> release(LIAR, "psb")).hasMessageContaining("consortium.not-approved");
 
         // Three organisations take the liar's service away, and work goes on under the new roster.
         owner = MARKET;
@@ -330,6 +326,27 @@ class ConsortiumIT {
         assertThat(nodes.values())
                 .allSatisfy(
                         node -> assertThat(node.consortium().rejectedEntries()).isEmpty());
+    }
+
+    private void release(int node, String department) {
+        engine(node).models().deploy(TestActors.person("p-" + department + "-analyst", department, Actor.Role.ANALYST), "licence", LicenceBundles.withoutPublicFacts().resources());
+    }
+
+    @Test
+    void releaseNeedsTheOrganisationsThatTheRosterNames() throws Exception {
+        owner = MARKET;
+        enrol(writeRoster(2, text -> text.replace("rules 1\n", "rules 1\napprover portal\n"), HONEST));
+        Object line = catchThrowableOfType(EngineException.NotPermitted.class, () -> release(MARKET, "amr")).details().get("line");
+        UnaryOperator<String> approve = text -> text.replace("rules 1\n", "rules 1\napprover portal\n" + line + "\n");
+
+        assertThat(writeRoster(3, approve, List.of(MARKET, REVENUE, LIAR)).read().findProblem(LOG, nodes.get(PORTAL).consortium().roster()))
+                .contains("it approves a change, so the officers of portal must sign it");
+        enrol(writeRoster(3, approve, HONEST));
+        release(MARKET, "amr");
+
+        String number = apply("a");
+        complete(MARKET, AMR_LI, number, GRANT);
+        assertThat(engine(PORTAL).models().services()).singleElement().extracting("version").isEqualTo(2);
     }
 
     /** Sends a command to the owner of the service in the name of a node. */

@@ -1,4 +1,6 @@
 package org.chancery.ledger.verify;
+import java.util.TreeSet;
+import java.time.Duration;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +27,7 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
 
     private static final int MAX_LENGTH = 30_000;
     private static final int MAX_MEMBERS = 16;
+    private static final long DEFAULT_SKEW_MINUTES = 15;
     private static final String NAME = "[a-z0-9][a-z0-9-]{0,63}";
 
     /** Reads a roster without verifying its signatures. It may have none yet. */
@@ -58,12 +61,21 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
 
     /**
      * Returns why this roster may not follow the one in force; empty if it may. All organisations of the first roster must
-     * sign it. A later one needs a {@link ByzantineQuorum} of those in force, so that a liar can be removed.
+     * sign it. A later one needs a {@link ByzantineQuorum} of those in force, so that a liar can be removed. If it approves a
+     * change, it also needs the approvers that the roster in force names.
      */
     public Optional<String> findProblem(String log, Optional<MemberRoster> inForce) {
         int number = inForce.map(MemberRoster::number).orElse(0) + 1;
         if (!roster.log().equals(log) || roster.number() != number) {
             return Optional.of("the next roster must have the lines 'log " + log + "' and 'number " + number + "'");
+        }
+        Set<String> missing = new TreeSet<>(inForce
+                .filter(old -> !old.approvals().containsAll(roster.approvals()))
+                .map(MemberRoster::approvers)
+                .orElse(Set.of()));
+        inForce.stream().flatMap(old -> signers(old).stream()).forEach(member -> missing.remove(member.name()));
+        if (!missing.isEmpty()) {
+            return Optional.of("it approves a change, so the officers of " + String.join(" and ", missing) + " must sign it");
         }
         int needed = inForce.map(old -> ByzantineQuorum.size(old.members().size()))
                 .orElse(roster.members().size());
@@ -90,6 +102,9 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
             String log = read("log", "[\\p{Graph}&&[^\"\\\\]]{1,200}");
             int number = Integer.parseInt(read("number", "[1-9]\\d{0,5}"));
             int rules = Integer.parseInt(read("rules", "[1-9]\\d{0,5}"));
+            Duration maxSkew = Duration.ofMinutes(isNext("skew") ? Long.parseLong(read("skew", "[1-9]\\d{0,7}")) : DEFAULT_SKEW_MINUTES);
+            Set<String> approvers = readAll("approver", NAME);
+            Set<String> approvals = readAll("approve", "(release|repair|entry) [\\p{Graph} ]{1,400}");
             List<Member> members = new ArrayList<>();
             do {
                 members.add(member());
@@ -102,7 +117,16 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
                                                         member.nodeKeys().size() == 1),
                         FormatError.BAD_POLICY_LINE);
             } while (next < lines.size());
-            return new MemberRoster(log, number, rules, members);
+            require(members.stream().map(Member::name).toList().containsAll(approvers), FormatError.BAD_POLICY_NAME);
+            return new MemberRoster(log, number, rules, maxSkew, approvers, approvals, members);
+        }
+
+        private Set<String> readAll(String keyword, String pattern) throws MalformedTextException {
+            Set<String> values = new HashSet<>();
+            while (isNext(keyword)) {
+                values.add(unique(keyword, read(keyword, pattern)));
+            }
+            return values;
         }
 
         private Member member() throws MalformedTextException {
@@ -130,10 +154,7 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
                 departments.add(department);
             } while (isNext("department"));
             earlierDepartments.addAll(departments);
-            Set<String> services = new HashSet<>();
-            while (isNext("service")) {
-                services.add(unique("service", read("service", "[\\w.-]{1,255}")));
-            }
+            Set<String> services = readAll("service", "[\\w.-]{1,255}");
             List<String> officers = new ArrayList<>();
             do {
                 String text = read("officer", "\\S+");

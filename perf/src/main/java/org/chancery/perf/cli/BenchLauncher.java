@@ -1,4 +1,5 @@
 package org.chancery.perf.cli;
+import org.chancery.perf.cluster.ConsortiumBench;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -281,6 +282,17 @@ public final class BenchLauncher {
     @Command
     void scenarios() throws Exception {
         ScenariosBench.run();
+    }
+
+    @Command
+    void consortium(
+            @Parameters(defaultValue = "members") String setup,
+            @Parameters(defaultValue = "16") int clients,
+            @Parameters(defaultValue = "15") int seconds,
+            @Parameters(defaultValue = "5") int rounds)
+            throws Exception {
+        require(setup.matches("members|single"), "the setup must be members or single");
+        ConsortiumBench.run(setup.equals("single"), clients, seconds, rounds);
     }
 
     @Command

@@ -88,7 +88,7 @@ final class BenchSystemLauncher {
         return directory.resolve(name + ".sock");
     }
 
-    private List<String> comparedCommand(List<String> arguments) {
+    List<String> comparedCommand(List<String> arguments) {
         return ChildJvms.command(ComparedNode.class, jvmOptions, arguments);
     }
 

@@ -1,4 +1,6 @@
 package org.chancery.perf.cluster;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.Consortium;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,6 +116,7 @@ final class ChancerySubject implements ComparedNode.Subject {
                 yield "ok";
             }
             case "settle" -> settle();
+            case "roster" -> Integer.toString(main.ledger().consortium().flatMap(Consortium::roster).map(MemberRoster::number).orElse(0));
             case "count-statements" -> sql("set query_statistics_max_entries 5000; set query_statistics true");
             case "statements" ->
                 sql("select sum(EXECUTION_COUNT) from information_schema.query_statistics; set query_statistics false");

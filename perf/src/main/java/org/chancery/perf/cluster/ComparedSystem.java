@@ -1,4 +1,5 @@
 package org.chancery.perf.cluster;
+import java.util.stream.IntStream;
 
 import java.io.File;
 import java.io.IOException;
@@ -40,13 +41,18 @@ record ComparedSystem(BenchTarget target, Path data, Optional<PostgresServer> po
 
     /** @param rate cases per second; 0 for as many as possible */
     Block run(BenchModel model, int clients, int seconds, double rate) throws IOException, InterruptedException {
-        int nodes = Math.min(clients, target.sockets().size());
+        return run(model, IntStream.range(0, Math.min(clients, target.sockets().size())).boxed().toList(), clients, seconds, rate);
+    }
+
+    /** @param entryNodes the nodes that have the clients */
+    Block run(BenchModel model, List<Integer> entryNodes, int clients, int seconds, double rate) throws IOException, InterruptedException {
+        int nodes = entryNodes.size();
         double cpu = target.cpuSeconds();
         long start = System.nanoTime();
         List<long[]> results = ParallelTasks.run(nodes, nodes, node -> {
             int own = (clients + node) / nodes;
             String request = "run " + model + " " + own + " " + seconds + " " + rate * own / clients;
-            return Stream.of(target.send(node, request).split(" "))
+            return Stream.of(target.send(entryNodes.get(node), request).split(" "))
                     .mapToLong(Long::parseLong)
                     .toArray();
         });

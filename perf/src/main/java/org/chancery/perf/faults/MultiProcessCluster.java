@@ -23,7 +23,7 @@ import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.perf.hosts.VirtualNetwork;
 
-/** Three nodes in three processes, on separate hosts or all on this machine. Nodes are numbered from 0. */
+/** Nodes in a process each, usually three, on separate hosts or all on this machine. Nodes are numbered from 0. */
 public final class MultiProcessCluster implements AutoCloseable {
 
     /** The log origin used by every node. */
@@ -40,7 +40,7 @@ public final class MultiProcessCluster implements AutoCloseable {
     private final Optional<VirtualNetwork> network;
     private final List<String> shards = new CopyOnWriteArrayList<>(List.of(ShardRegistry.MAIN));
     private final Program program;
-    private final Process[] nodes = new Process[NODES];
+    private final Process[] nodes;
 
     /** The program that a node runs. It must serve its socket like a {@link BenchNodeServer}. */
     @FunctionalInterface
@@ -72,24 +72,29 @@ public final class MultiProcessCluster implements AutoCloseable {
      */
     static MultiProcessCluster launch(Path directory, Optional<VirtualHosts> hosts, Program program)
             throws IOException, InterruptedException {
-        return launch(directory, hosts, hosts.map(VirtualHosts::network), program);
+        return launch(directory, NODES, hosts, hosts.map(VirtualHosts::network), program);
     }
 
     /** Launches a cluster on this machine. */
     public static MultiProcessCluster launch(Path directory, Program program) throws IOException, InterruptedException {
-        return launch(directory, Optional.empty(), Optional.empty(), program);
+        return launch(directory, NODES, program);
+    }
+
+    /** Launches a cluster of another size on this machine. */
+    public static MultiProcessCluster launch(Path directory, int size, Program program) throws IOException, InterruptedException {
+        return launch(directory, size, Optional.empty(), Optional.empty(), program);
     }
 
     /** Launches a cluster on a test network, with this machine's disk and clock. */
     public static MultiProcessCluster launch(Path directory, VirtualNetwork network, Program program)
             throws IOException, InterruptedException {
-        return launch(directory, Optional.empty(), Optional.of(network), program);
+        return launch(directory, NODES, Optional.empty(), Optional.of(network), program);
     }
 
     private static MultiProcessCluster launch(
-            Path directory, Optional<VirtualHosts> hosts, Optional<VirtualNetwork> network, Program program)
+            Path directory, int size, Optional<VirtualHosts> hosts, Optional<VirtualNetwork> network, Program program)
             throws IOException, InterruptedException {
-        MultiProcessCluster cluster = new MultiProcessCluster(directory, hosts, network, program);
+        MultiProcessCluster cluster = new MultiProcessCluster(directory, size, hosts, network, program);
         try {
             cluster.awaitAllReady();
             return cluster;
@@ -100,8 +105,9 @@ public final class MultiProcessCluster implements AutoCloseable {
     }
 
     private MultiProcessCluster(
-            Path directory, Optional<VirtualHosts> hosts, Optional<VirtualNetwork> network, Program program)
+            Path directory, int size, Optional<VirtualHosts> hosts, Optional<VirtualNetwork> network, Program program)
             throws IOException {
+        this.nodes = new Process[size];
         this.directory = directory;
         this.program = program;
         this.hosts = hosts;
@@ -109,15 +115,15 @@ public final class MultiProcessCluster implements AutoCloseable {
         if (!Files.exists(dataDirectory(0))) {
             bootstrap();
         }
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < nodes.length; node++) {
             start(node);
         }
     }
 
     private void bootstrap() throws IOException {
         List<ClusterSetup.NodeSpec> members = new ArrayList<>();
-        List<Integer> ports = network.isPresent() ? Collections.nCopies(NODES, PORT) : freePorts(NODES);
-        for (int node = 0; node < NODES; node++) {
+        List<Integer> ports = network.isPresent() ? Collections.nCopies(nodes.length, PORT) : freePorts(nodes.length);
+        for (int node = 0; node < nodes.length; node++) {
             int host = node;
             members.add(new ClusterSetup.NodeSpec(
                     dataDirectory(node), network.map(it -> it.address(host)).orElse("127.0.0.1"), ports.get(node)));
@@ -148,7 +154,7 @@ public final class MultiProcessCluster implements AutoCloseable {
 
     /** Advances the clocks of all hosts equally. Does nothing if the nodes share this machine's clock. */
     void setClocksAhead(Duration ahead) throws IOException {
-        for (int node = 0; hosts.isPresent() && node < NODES; node++) {
+        for (int node = 0; hosts.isPresent() && node < nodes.length; node++) {
             hosts().clock(node).setOffset(ahead);
         }
     }
@@ -212,7 +218,7 @@ public final class MultiProcessCluster implements AutoCloseable {
 
     /** Returns the nodes' sockets, in node order. */
     public List<Path> sockets() {
-        return IntStream.range(0, NODES).mapToObj(this::socket).toList();
+        return IntStream.range(0, nodes.length).mapToObj(this::socket).toList();
     }
 
     /** Returns the nodes' process ids. */
@@ -251,7 +257,7 @@ public final class MultiProcessCluster implements AutoCloseable {
     /** Adds a shard and waits until all nodes serve it. */
     public void addShard(String name, String jurisdiction) throws IOException, InterruptedException {
         execute(0, "add-shard " + name + " " + jurisdiction);
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < nodes.length; node++) {
             awaitReady(node, name);
         }
         shards.add(name);
@@ -267,7 +273,7 @@ public final class MultiProcessCluster implements AutoCloseable {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             Set<NodeResponse> responses = new HashSet<>();
-            for (int node = 0; node < NODES; node++) {
+            for (int node = 0; node < nodes.length; node++) {
                 responses.add(send(node, "state", TIMEOUT));
             }
             if (responses.size() == 1 && responses.iterator().next().isSuccess()) {
@@ -297,7 +303,7 @@ public final class MultiProcessCluster implements AutoCloseable {
     public int awaitLeader(String shard) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
-            for (int node = 0; node < NODES; node++) {
+            for (int node = 0; node < nodes.length; node++) {
                 if (role(node, shard).equals("OPEN")) {
                     return node;
                 }
@@ -308,7 +314,7 @@ public final class MultiProcessCluster implements AutoCloseable {
     }
 
     void awaitAllReady() throws IOException, InterruptedException {
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < nodes.length; node++) {
             awaitReady(node);
         }
     }

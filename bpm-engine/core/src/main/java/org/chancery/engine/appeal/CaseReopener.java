@@ -1,4 +1,7 @@
 package org.chancery.engine.appeal;
+import org.chancery.engine.waiting.ExternalTaskStep;
+import org.chancery.engine.keyvalue.KeyValueRepository;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.util.List;
@@ -37,13 +40,16 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
 
     private static final Logger LOG = LoggerFactory.getLogger(CaseReopener.class);
 
+    /** The new cases that have received their documents, on a shared ledger. */
+    private static final String COPIED = "appeal-documents";
+
     private record OpenStep(String executionId, String appeal) {}
 
     @Override
     public void run() {
         for (String template : List.of(AppealsModule.REOPEN, AppealsModule.AWAIT_APPLICATION)) {
             List<OpenStep> steps = engine.transactions()
-                    .run(connection -> WaitingStep.findAll(connection, template).stream()
+                    .run(connection -> ExternalTaskStep.findOfAllMembers(connection, template).stream()
                             .filter(step -> !step.blocked())
                             .map(step -> new OpenStep(step.executionId(), step.caseNumber()))
                             .toList());
@@ -64,9 +70,14 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
             withStep(step, template, waiting -> waiting.fail("appeal.not-upheld"));
             return;
         }
+        // On a shared ledger, the owner of the original opens the new case, and the owner of the appeal ends its step.
+        boolean ownsOriginal = owns(link.get().original());
+        if (!ownsOriginal && !owns(step.appeal())) {
+            return;
+        }
         if (link.get().newCase().isEmpty() && template.equals(AppealsModule.REOPEN)) {
             try {
-                open(link.get());
+                open(link.get(), ownsOriginal);
             } catch (EngineException.NotPermitted | EngineException.NotFound | EngineException.InvalidInput refusal) {
                 withStep(step, template, waiting -> {
                     if (waiting.isCaught(AppealsModule.CONFIRM)) {
@@ -80,9 +91,19 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
             link = findUpheld(step.appeal());
         }
         link.ifPresent(found -> found.newCase().ifPresent(newCase -> {
-            documents.copyApplicantDocuments(found.original(), newCase);
-            withStep(step, template, WaitingStep::complete);
+            if (ownsOriginal) {
+                documents.copyApplicantDocuments(found.original(), newCase);
+                engine.transactions().run(connection -> !engine.ledger().memberScope().isShared()
+                        || new KeyValueRepository(connection).putIfAbsent(COPIED, newCase, step.appeal()));
+            }
+            if (ownsOriginal || engine.transactions().run(connection -> new KeyValueRepository(connection).find(COPIED, newCase)).isPresent()) {
+                withStep(step, template, WaitingStep::complete);
+            }
         }));
+    }
+
+    private boolean owns(String caseNumber) {
+        return engine.transactions().run(connection -> OwnedRows.ownsCase(connection, caseNumber));
     }
 
     private Optional<AppealRepository.Link> findUpheld(String appeal) {
@@ -95,12 +116,13 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
 
     private void withStep(OpenStep step, String template, Consumer<WaitingStep> action) {
         engine.transactions().runWithRetry(connection -> {
-            WaitingStep.find(connection, step.executionId(), template).ifPresent(action);
+            WaitingStep.find(connection, step.executionId(), template).filter(_ -> OwnedRows.ownsCase(connection, step.appeal())).ifPresent(action);
             return step;
         });
     }
 
-    private void open(AppealRepository.Link link) {
+    /** @param ownsOriginal if false, it only checks that the case can be opened */
+    private void open(AppealRepository.Link link, boolean ownsOriginal) {
         TransactionRunner transactions = engine.transactions();
         engine.shard().replicateModels();
         CaseEntity original = transactions
@@ -118,6 +140,9 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
             throw new EngineException.NotPermitted("appeal.needs-applicant", Map.of());
         }
         Map<String, Object> values = input.validateWithoutDocuments(form, answers.values());
+        if (!ownsOriginal) {
+ return;
+ }
         Function<Connection, String> start = engine.cases()
                 .starter()
                 .prepareOpening(

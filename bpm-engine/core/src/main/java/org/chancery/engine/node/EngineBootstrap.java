@@ -346,6 +346,7 @@ public final class EngineBootstrap {
                 new SchemaUpgrader(transactions, config.clock(), ledger.messaging(), shard::mainVersions);
         searchIndexer.initialize(models.files());
         List<Runnable> leaderTasks = new ArrayList<>(List.of(
+                new MemberTimeRecorder(transactions, ledger, config.clock()),
                 ModuleContext.onLeader(ledger, upgrades),
                 () -> erasureExecutor.resume(ledger),
                 shard.isMain() ? ModuleContext.onLeader(ledger, new GroupKeyRotationRecorder(transactions, ledger)) : shard::replicateModels,
@@ -427,6 +428,7 @@ public final class EngineBootstrap {
                 tasks);
         registerCasework(context, rights, input, prefetcher);
         registerProcessAdmin(context, certifications);
+        leaderTasks.add(context.onPortal(new SharedCalendarRecorder(context)));
         TotalsPublisher totals = new TotalsPublisher(transactions, config.officeClock());
         if (!context.isSandbox()) {
             leaderTasks.add(context.onPortal(totals));
@@ -533,7 +535,7 @@ public final class EngineBootstrap {
 
     /** Deploys the bundled services on the main shard. Other shards adopt them and use the same calendars. */
     private void deployServices(EngineComponents c) {
-        // No organisation changes the models or data of a shared ledger alone.
+        // On a shared ledger, each release and calendar needs the other organisations' approval.
         if (shard.isMain() && !c.ledger().memberScope().isShared()) {
             c.releases().deployBundled();
             config.businessCalendar().ifPresent(new CalendarRecorder(c.transactions(), config.clock())::recordAll);

@@ -41,7 +41,7 @@ public record CommandRecordMatcher(
         EngineConfig config)
         implements CommandSigner.RecordMatcher {
 
-    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
     /** The events whose validity depends on who has acted, each with a pattern for the commands that cause it. */
     private static final Map<String, String> PERSONAL_ACTS = Map.ofEntries(

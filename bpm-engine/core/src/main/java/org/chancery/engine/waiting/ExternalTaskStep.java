@@ -29,6 +29,11 @@ public record ExternalTaskStep(String executionId, String caseNumber, String roo
                 connection, QUERY + "t.TOPIC_NAME_ = ?" + OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_"), ExternalTaskStep::read, WaitingStepBehavior.topic(template));
     }
 
+    /** Like {@link #findAll}, but on a shared ledger also the steps of other organisations' cases. */
+    public static List<WaitingStep> findOfAllMembers(Connection connection, String template) {
+        return Jdbc.query(connection, QUERY + "t.TOPIC_NAME_ = ?", ExternalTaskStep::read, WaitingStepBehavior.topic(template));
+    }
+
     /** Returns empty if the step has ended. */
     public static Optional<WaitingStep> find(Connection connection, String executionId) {
         return Jdbc.first(connection, QUERY + "t.EXECUTION_ID_ = ?", ExternalTaskStep::read, executionId);

@@ -560,6 +560,12 @@ public final class CommitGate {
             }
             case LedgerException.TooLarge e -> new EngineException.NotPermitted("record-too-large", Map.of());
             case LedgerException.Invalid e when e.violation().rule() == Violation.Rule.CONFLICT -> conflict();
+            case LedgerException.Invalid e when e.violation().rule() == Violation.Rule.APPROVAL ->
+                new EngineException.NotPermitted("consortium.not-approved", Map.of("line", e.violation().detail()));
+            case LedgerException.Invalid e when e.violation().rule() == Violation.Rule.TIME -> {
+                LOG.warn("A record was not committed. {}. If this repeats, check the clocks of all nodes", e.violation());
+                yield conflict(); // after a stop, the other organisations need a few seconds to record their times
+            }
             case LedgerException.Invalid e -> {
                 LOG.warn("A record was not committed. {}", e.violation());
                 yield new EngineException.NotPermitted(

@@ -59,9 +59,9 @@ final class CaseRowRules {
         }
     }
 
-    /** Checks each case that the record names or whose rows it changes. */
+    /** Checks each case that the record names or whose rows it changes. The events of a repair do not state all its rows. */
     static void check(
-            OpenedRecord record, List<CommittedValue> values, RowValidator rows, RecordIndex index, CommitConformance models)
+            OpenedRecord record, List<CommittedValue> values, RowValidator rows, RecordIndex index, CommitConformance models, Set<String> repaired)
             throws InvalidRecordException {
         Set<String> numbers = new TreeSet<>(record.part().cases());
         STATE_TABLES.forEach(table -> rows.changedRows(table).forEach(row -> numbers.add(row.owner.caseNumber())));
@@ -69,6 +69,9 @@ final class CaseRowRules {
         for (String number : numbers) {
             CaseRowRules rules = new CaseRowRules(record, rows, models, number, index.findSalt(record, number).orElseThrow());
             rules.checkCase();
+            if (repaired.contains(number)) {
+                continue;
+            }
             rules.checkTasks();
             rules.checkTokens();
             rules.checkTimers();
@@ -125,7 +128,7 @@ final class CaseRowRules {
                     "its case has another service or applicant than its events");
         }
         require(
-                !file.updates("SERVICE_", "APPLICANT_", "ORG_", "ROOT_ID_", "DEFINITION_ID_", "STARTED_AT_", "FILED_BY_"),
+                !file.updates("SERVICE_", "APPLICANT_", "ORG_", "ROOT_ID_", "STARTED_AT_", "FILED_BY_"),
                 Rule.ROWS,
                 "it changes whose case it is");
         String status = events.stream()

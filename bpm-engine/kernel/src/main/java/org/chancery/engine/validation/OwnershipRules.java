@@ -72,6 +72,7 @@ final class OwnershipRules {
                 Optional.of(new RowOwner(
                         RowOwner.Type.SERVICE, value, row.table.name().equals("CH_CASE") ? (String) row.key[0] : ""));
             case "department" -> Optional.of(RowOwner.department(value));
+            case "member" -> Optional.of(new RowOwner(RowOwner.Type.MEMBER, value, ""));
             case "person" -> findPerson(value);
             case "custodian" -> findCustodian(term.table(), value);
             default -> findOwner(referredRow(term, value));
@@ -143,18 +144,10 @@ final class OwnershipRules {
     }
 
     private void check(RowChangeSet.Entry row) throws InvalidRecordException {
-        String what = "a row of " + row.table.name();
-        Optional<OwnershipPolicy> exception = schema.policies().forColumns(row);
-        if (exception.isPresent() && !row.archived) {
-            OwnershipPolicy.Term term = exception.get().terms().getFirst();
-            boolean wasOwned = !term.column().isEmpty() && row.before.filter(old -> !old.text(term.column()).isEmpty()).isPresent();
-            requireExecutor(
-                    wasOwned && isUpdated(row, term.column())
-                            ? row.before.orElseThrow().owner()
-                            : resolve(term, row).orElse(RowOwner.of(RowOwner.Type.ANYONE)),
-                    what);
+        if (!row.archived && isException(row) || row.isGovernedBy(RowOwner.Type.RELEASE) || row.isGovernedBy(RowOwner.Type.APPROVED)) {
             return;
         }
+        String what = "a row of " + row.table.name();
         if (row.before.isPresent()) {
             requireExecutor(row.before.get().owner(), what);
         }
@@ -182,6 +175,14 @@ final class OwnershipRules {
         }
     }
 
+    /** Returns whether the change is of columns that have their own policy, which allows it to the executor. */
+    boolean isException(RowChangeSet.Entry row) {
+        return schema.policies().forColumns(row).map(policy -> policy.terms().getFirst()).filter(term -> {
+            boolean takesAway = isUpdated(row, term.column()) && !row.before.orElseThrow().text(term.column()).isEmpty();
+            return (takesAway ? row.before.map(StoredRow::owner) : resolve(term, row)).stream().allMatch(this::isExecutor);
+        }).isPresent();
+    }
+
     private void checkReference(RowChangeSet.Entry row, Optional<RowOwner> other) throws InvalidRecordException {
         if (other.isPresent()) {
             requireExecutor(other.get(), "what a row of " + row.table.name() + " refers to");
@@ -192,7 +193,7 @@ final class OwnershipRules {
         if (!isExecutor(owner)) {
             throw owner.member(roster)
                     .map(member -> new InvalidRecordException(Rule.AUTHORITY, what + " belongs to " + member.name()))
-                    .orElseGet(() -> new InvalidRecordException(Rule.SHARED_CHANGE, what + " belongs to no one organisation"));
+                    .orElseGet(() -> new InvalidRecordException(Rule.SHARED_CHANGE, what + " belongs to no organisation"));
         }
     }
 

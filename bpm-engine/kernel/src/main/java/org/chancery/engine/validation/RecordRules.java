@@ -11,13 +11,11 @@ import java.util.Set;
 import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
-import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.MemberSignature.Role;
-import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.Violation.Rule;
 import tools.jackson.databind.JsonNode;
 
@@ -26,10 +24,6 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
 
     private static final Set<String> KINDS =
             Set.of("business", "technical", "deployment", "schema", "barrier", "log-key");
-
-    /** The events by which one organisation could change the others' models, or the course or answers of their cases. */
-    private static final Set<String> SHARED_EVENTS =
-            Set.of("deployed", "modified", "migrated", "moved", "edited", "restarted");
 
     /**
      * Checks that the record's parts belong together, and that its executor has signed them.
@@ -62,9 +56,6 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
         checkCases(record);
         if (record.header().has("actor") || record.part().actor().isPresent()) {
             checkUser(record);
-        }
-        if (roster.isShared()) {
-            checkNoSharedChange(record);
         }
     }
 
@@ -150,14 +141,4 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
                 signer.name() + " has applied for a citizen to another organisation");
     }
 
-    private void checkNoSharedChange(OpenedRecord record) throws InvalidRecordException {
-        for (ParsedTransition event : record.transitions()) {
-            boolean addsShard = event.type().equals(SideLedgerService.ADDED)
-                    && event.members().has(SideLedgerService.SHARD);
-            require(
-                    !SHARED_EVENTS.contains(event.type()) && !addsShard,
-                    Rule.SHARED_CHANGE,
-                    "it has the event " + event.type());
-        }
-    }
 }

@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import java.util.Set;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
@@ -179,8 +180,9 @@ public final class RecordValidator implements EntryValidator {
         }
         Optional<RowValidator> rows = applyRows(candidate, record);
         if (rows.isPresent() && !record.executor().isEmpty()) {
-            rows.get().check();
-            CaseRowRules.check(record, values, rows.get(), index, checker);
+            Set<String> repaired = rows.get().check();
+            new ConsortiumClock(state, roster).check(record);
+            CaseRowRules.check(record, values, rows.get(), index, checker, repaired);
         }
         return new CheckedRecord(record, disclose(record, values), rows);
     }
@@ -241,6 +243,7 @@ public final class RecordValidator implements EntryValidator {
     private CommitConformance.Result add(CheckedRecord checked) {
         index.add(checked.record());
         checked.rows().ifPresent(RowValidator::store);
+        new ConsortiumClock(state, roster).add(checked.record());
         try {
             CommitConformance.Result result = checker.read(checked.record().json(), checked.values());
             state.requireHealthy();

@@ -64,6 +64,11 @@ final class RowChangeSet {
             return written && !Arrays.deepEquals(before.map(StoredRow::values).orElse(null), values);
         }
 
+        /** Returns whether it has this type of owner both before and after the record. */
+        boolean isGovernedBy(RowOwner.Type type) {
+            return owner.type() == type && before.stream().allMatch(row -> row.owner().type() == type);
+        }
+
         Optional<StoredRow> after() {
             return Optional.ofNullable(values).map(row -> new StoredRow(table, row, owner, 0, children, archived));
         }

@@ -21,7 +21,11 @@ record RowOwner(Type type, String name, String caseNumber) {
         ANYONE,
         /** Every organisation may insert it, and then only the portal may change it. */
         APPEND,
-        /** No organisation alone. */
+        /** The owner of a service, in a release that the roster approves. */
+        RELEASE,
+        /** Every organisation, to a value that the roster approves. */
+        APPROVED,
+        /** No organisation. */
         NOBODY
     }
 
@@ -33,14 +37,14 @@ record RowOwner(Type type, String name, String caseNumber) {
         return new RowOwner(Type.DEPARTMENT, code, "");
     }
 
-    /** Returns the one organisation that may change the row; empty if all may, or none. */
+    /** Returns the one organisation that may change the row; empty if another rule decides. */
     Optional<MemberRoster.Member> member(MemberRoster roster) {
         return switch (type) {
             case SERVICE -> Optional.of(roster.ownerOfService(name));
             case DEPARTMENT -> Optional.of(roster.ownerOfDepartment(name));
             case MEMBER -> roster.findByName(name).or(() -> Optional.of(roster.portal()));
             case APPEND -> Optional.of(roster.portal());
-            case ANYONE, NOBODY -> Optional.empty();
+            case ANYONE, RELEASE, APPROVED, NOBODY -> Optional.empty();
         };
     }
 }

@@ -87,6 +87,10 @@ final class RowValidator implements RecordedRows {
         return changed.getOrDefault(table, List.of());
     }
 
+    List<RowChangeSet.Entry> changedRows(RowOwner.Type owner) {
+        return rows.written().stream().filter(row -> row.isChanged() && row.isGovernedBy(owner) && !owners.isException(row)).toList();
+    }
+
     @Override
     public RowChange find(String table, Object... key) {
         return rows.find(tables.require(table), key).toChange();
@@ -116,7 +120,8 @@ final class RowValidator implements RecordedRows {
         return remembered.contains(fact) || state.contains(fact);
     }
 
-    void check() throws InvalidRecordException {
+    /** Returns the numbers of the cases that the record repairs with the others' approval. */
+    Set<String> check() throws InvalidRecordException {
         long base = record.header().path("base").asLong(0);
         require(base <= leaf.index(), Rule.FORMAT, "it was executed on a longer log");
         for (RowChangeSet.Entry row : rows.written()) {
@@ -127,6 +132,7 @@ final class RowValidator implements RecordedRows {
         }
         require(rows.problem().isEmpty(), Rule.ROWS, rows.problem().orElse(""));
         checkSchemaVersions();
+        Set<String> repaired = new SharedChangeRules(record, this, roster).check();
         owners.check();
         checkArchive();
         checkCounters();
@@ -134,6 +140,7 @@ final class RowValidator implements RecordedRows {
         for (RowRuleExtension module : MODULES) {
             module.checkRows(this);
         }
+        return repaired;
     }
 
     /** A node's database lacks the tables of a feature that is not enabled. */

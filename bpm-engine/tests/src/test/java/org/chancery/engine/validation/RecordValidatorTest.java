@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -365,19 +366,39 @@ class RecordValidatorTest {
                 new int[] {model.table().indexOf("BYTES_")},
                 new Object[] {new byte[1]});
 
-        assertRejected(member.sign(deployment, LIAR), Rule.SHARED_CHANGE, "deployed");
-        assertRejected(
-                member.sign(deployment.replace("\"deployed\"", "\"changed\""), LIAR),
-                Rule.SHARED_CHANGE, "no one organisation");
-        assertRejected(member.sign(own.withRow(edit), LIAR), Rule.SHARED_CHANGE, "no one organisation");
+        assertRejected(member.sign(deployment, LIAR), Rule.APPROVAL, "approve release own ");
+        assertRejected(member.sign(deployment.replace("\"deployed\"", "\"changed\""), LIAR), Rule.APPROVAL, "approve release own ");
+        assertRejected(member.sign(own.withRow(edit), LIAR), Rule.SHARED_CHANGE, "what a release has deployed");
         assertRejected(
                 member.sign(own.withEvent("{\"role\":\"ADMINISTRATOR\",\"type\":\"modified\"}"), LIAR),
-                Rule.SHARED_CHANGE,
-                "modified");
-        assertRejected(
-                member.sign(own.withEvent("{\"shard\":true,\"type\":\"ledger-added\"}"), LIAR),
-                Rule.SHARED_CHANGE,
-                "ledger-added");
+                Rule.APPROVAL,
+                "approve repair " + number);
+        assertRejected(member.sign(own.withEvent("{\"shard\":true,\"type\":\"ledger-added\"}"), LIAR), Rule.SHARED_CHANGE, "shard");
+    }
+
+    @Test
+    void approvedReleaseDeploysOnlyItsOwnFiles() {
+        Actor analyst = TestActors.person("p-rogue", "psb", Actor.Role.ANALYST);
+        ForgedRecord release = intercept(() -> engine.models().deploy(analyst, "licence", LicenceBundles.withoutPublicFacts().resources()));
+        member.approve(member.validate(member.sign(release, LIAR)).orElseThrow().detail());
+
+        assertRejected(member.sign(release.withColumn("ACT_GE_BYTEARRAY", "BYTES_", _ -> new byte[1]), LIAR), Rule.APPROVAL, "approve release");
+        assertRejected(member.sign(release.withColumn("ACT_RE_PROCDEF", "KEY_", _ -> "land"), LIAR), Rule.ROWS, "does not belong to the release");
+        assertRejected(member.sign(release, "market", Optional.of(LIAR)), Rule.AUTHORITY, "owns the service");
+
+        assertThat(member.validate(member.sign(release, LIAR))).isEmpty();
+    }
+
+    @Test
+    void organisationCannotDateItsCasesAheadOrBehind() {
+        member.limitSkew(Duration.ofMinutes(15));
+        assertThat(member.validate(signedByMarket(decision))).as("two organisations agree on its time").isEmpty();
+
+        for (String year : List.of("2001", "2099")) {
+            ForgedRecord redated = eventOnly("{\"type\":\"clock-escalated\"}").replaceInLeaf("\"time\":\"\\d{4}", "\"time\":\"" + year);
+            assertRejected(member.sign(redated, LIAR), Rule.TIME, "the organisations agree on");
+            assertRejected(unsignedEvent("{\"at\":\"" + year + "-01-01T00:00:00Z\",\"type\":\"clock-escalated\"}"), Rule.TIME, "the organisations agree on");
+        }
     }
 
     private LedgerEntry entryOfFirstDeployment() {
@@ -413,14 +434,16 @@ class RecordValidatorTest {
 
     /** Returns a record of the case with no actor and only this event. */
     private LedgerEntry unsignedEvent(String json) {
-        return member.sign(
-                decision.replace("\"actor\":\\{[^}]*},", "")
-                        .replace(".*\"type\":.*\n", "")
-                        .withPerson(Optional.empty())
-                        .withoutRows()
-                        .withId(UUID.randomUUID())
-                        .withEvent(json),
-                LIAR);
+        return member.sign(eventOnly(json), LIAR);
+    }
+
+    private ForgedRecord eventOnly(String json) {
+        return decision.replace("\"actor\":\\{[^}]*},", "")
+                .replace(".*\"type\":.*\n", "")
+                .withPerson(Optional.empty())
+                .withoutRows()
+                .withId(UUID.randomUUID())
+                .withEvent(json);
     }
 
     @Test

@@ -139,8 +139,8 @@ class RowOwnershipTest {
 
     @Test
     void nobodyAloneChangesWhatAllShare() {
-        assertRejected(Rule.SHARED_CHANGE, "no one organisation", insert("CH_REGISTER", Map.of("REGISTER_", "chancery.calendar", "KEY_", "2099", "VALUE_", "x")));
-        assertRejected(Rule.SHARED_CHANGE, "no one organisation", insert("ACT_GE_PROPERTY", Map.of("NAME_", "x", "VALUE_", "x", "REV_", 1)));
+        assertRejected(Rule.APPROVAL, "approve entry chancery.calendar 2099 x", insert("CH_REGISTER", Map.of("REGISTER_", "chancery.calendar", "KEY_", "2099", "VALUE_", "x")));
+        assertRejected(Rule.SHARED_CHANGE, "no organisation", insert("ACT_GE_PROPERTY", Map.of("NAME_", "x", "VALUE_", "x", "REV_", 1)));
     }
 
     @Test

@@ -116,6 +116,7 @@ public final class DefaultReleaseService implements ReleaseService {
             Release proposed = tx.repository().get(id).release();
             new DraftRepository(tx.connection()).lockOpen(proposed.draft());
             requireNone(preconditions.checkApproval(tx.repository(), actor, proposed, tx.now()));
+            deployer.requireJointApproval(tx, proposed);
             Instant due = preconditions.dates().effectiveAt(proposed.terms(), tx.now());
             Optional<Instant> migration = preconditions.dates().migrationAt(proposed.terms(), tx.now());
             tx.repository().setDates(id, due, migration);

@@ -1,4 +1,5 @@
 package org.chancery.engine.release;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -65,7 +66,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static List<String> findDue(Connection connection, Instant now) {
         return Jdbc.strings(
                 connection,
-                "select ID_ from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ? order by ORDINAL_",
+                "select ID_ from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?" + OwnedRows.andService(connection, "SERVICE_") + " order by ORDINAL_",
                 State.APPROVED,
                 now);
     }
@@ -74,7 +75,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static boolean isCurrent(Connection connection, ModelRevisionRef.DeployedVersion version, Instant now) {
         return !Jdbc.exists(
                 connection,
-                "select 1 from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?"
+                "select 1 from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?" + OwnedRows.andService(connection, "SERVICE_")
                         + " union all select 1 from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ > ?",
                 State.APPROVED,
                 now,
@@ -86,7 +87,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static List<String> findDueMigrations(Connection connection, Instant now) {
         return Jdbc.strings(
                 connection,
-                "select ID_ from CH_RELEASE where STATE_ = ? and MIGRATE_AT_ <= ? order by ORDINAL_",
+                "select ID_ from CH_RELEASE where STATE_ = ? and MIGRATE_AT_ <= ?" + OwnedRows.andService(connection, "SERVICE_") + " order by ORDINAL_",
                 State.IN_FORCE,
                 now);
     }

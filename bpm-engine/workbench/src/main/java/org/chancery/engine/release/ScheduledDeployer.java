@@ -1,4 +1,6 @@
 package org.chancery.engine.release;
+import org.chancery.ledger.MemberScope;
+import java.util.Map;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -158,6 +160,17 @@ public final class ScheduledDeployer implements ReleaseScheduler {
                 tx.recordStep(approved, State.FAILED, rejection.code());
                 tx.setDraftState(approved, DraftService.State.OPEN);
             });
+        }
+    }
+
+    /** On a shared ledger, a release is not scheduled until the other organisations would accept its deployment. */
+    void requireJointApproval(ReleaseTransaction tx, Release release) {
+        MemberScope scope = ledger.memberScope();
+        if (scope.isShared()) {
+            String change = "release " + release.service() + " " + files(tx, release).hash();
+            if (!scope.isApproved(change)) {
+                throw new EngineException.NotPermitted("consortium.not-approved", Map.of("line", "approve " + change));
+            }
         }
     }
 

@@ -94,9 +94,16 @@ public record ModelFiles(SortedMap<String, String> texts) {
      * sorted by name: the file's hash, two spaces and its name.
      */
     public String hash() {
-        return hash(texts.entrySet().stream()
-                .filter(file -> !file.getKey().endsWith(SCENARIO))
-                .map(file -> hash(file.getValue()) + "  " + file.getKey() + "\n")
+        SortedMap<String, String> hashes = new TreeMap<>();
+        texts.forEach((name, text) -> hashes.put(name, hash(text)));
+        hashes.keySet().removeIf(name -> name.endsWith(SCENARIO));
+        return hashListing(hashes);
+    }
+
+    /** Like {@link #hash()}, from the hashes of the deployable files by name. */
+    public static String hashListing(SortedMap<String, String> hashes) {
+        return hash(hashes.entrySet().stream()
+                .map(file -> file.getValue() + "  " + file.getKey() + "\n")
                 .collect(Collectors.joining()));
     }
 

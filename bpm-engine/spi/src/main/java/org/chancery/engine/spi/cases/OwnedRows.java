@@ -19,6 +19,12 @@ public final class OwnedRows {
         return andCase(EngineTransaction.of(connection).memberScope(), "ROOT_ID_", rootOf(instance));
     }
 
+    /** @param service an expression for a service's key */
+    public static String andService(Connection connection, String service) {
+        MemberScope scope = EngineTransaction.of(connection).memberScope();
+        return scope.isShared() ? " and " + scope.serviceCondition(service) : "";
+    }
+
     /** @param department an expression for a department's code */
     public static String andDepartment(Connection connection, String department) {
         MemberScope scope = EngineTransaction.of(connection).memberScope();

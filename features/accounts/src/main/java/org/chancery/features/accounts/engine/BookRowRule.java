@@ -52,7 +52,6 @@ record BookRowRule(RecordedRows record) {
     void check() throws InvalidRecordException {
         List<Stated> stated = new ArrayList<>();
         for (ParsedTransition event : record.events()) {
-            require(!event.type().equals("book-declared"), Rule.SHARED_CHANGE, "it declares a book");
             if (CUSTODIANS_EVENTS.contains(event.type())) {
                 requireCustodian(event.text("book"));
             }
@@ -61,6 +60,9 @@ record BookRowRule(RecordedRows record) {
             }
             switch (event.type()) {
                 case "transfers-imported" -> event.members().path("transfers").forEach(one -> stated.add(toStated(event, one)));
+                case "book-declared" ->
+                    require(record.find("CH_BOOK", event.text("book")).row().text("FILE_").equals(event.text("text")),
+                            Rule.ROWS, "it does not store the declaration that it states");
                 case "payment-received" -> checkTaken(event, List.of(event.text("entry")));
                 case "entries-regrouped" -> checkTaken(event, ParsedTransition.texts(event.members().path("entries")));
                 default -> {}

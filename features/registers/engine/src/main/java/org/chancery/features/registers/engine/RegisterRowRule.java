@@ -49,7 +49,9 @@ record RegisterRowRule(RecordedRows record) {
                 case "load-proposed", "load-approved", "load-ended" ->
                     requireCustodian(record.find("CH_REGISTER_LOAD", event.text("load")).row().text("REGISTER_"));
                 case "register-access-changed" -> checkGrant(event);
-                case "register-declared" -> throw new InvalidRecordException(Rule.SHARED_CHANGE, "it declares a register");
+                case "register-declared" ->
+                    require(isDeclared(register) && record.find("CH_REGISTER_DECLARATION", register).row().text("FILE_").equals(event.text("text")),
+                            Rule.ROWS, "it does not store the declaration that it states");
                 default -> {}
             }
         }
@@ -70,6 +72,18 @@ record RegisterRowRule(RecordedRows record) {
                     Rule.ROWS,
                     "its state root differs from its event");
         }
+    }
+
+    /** A release rebuilds the indexes and date rules of its own registers. The validator has checked its approval and files. */
+    private boolean isDeclared(String register) {
+        return record.changes("ACT_GE_BYTEARRAY").stream()
+                        .anyMatch(file -> file.row().get("DEPLOYMENT_ID_") != null && file.row().text("NAME_").equals(register + ".register"))
+                || record.changes("CH_REGISTER_DECLARATION").stream().anyMatch(change -> change.row().text("NAME_").equals(register));
+    }
+
+    /** Leaves out the rows of the registers that the record declares. */
+    private List<RowChange> changesInUse(String table) {
+        return record.changes(table).stream().filter(change -> !isDeclared(change.row().text("REGISTER_"))).toList();
     }
 
     private boolean hasEvent(String type, String member, String value) {
@@ -134,7 +148,7 @@ record RegisterRowRule(RecordedRows record) {
                         .ifPresent(term -> expected.merge(List.of(entry.register(), field, term), 1, Integer::sum));
             }
         }
-        for (RowChange change : record.changes("CH_REGISTER_INDEX")) {
+        for (RowChange change : changesInUse("CH_REGISTER_INDEX")) {
             RowChange.Row row = change.row();
             expected.merge(List.of(row.text("REGISTER_"), row.text("FIELD_"), row.text("TERM_")), change.isInsert() ? -1 : 1, Integer::sum);
         }
@@ -156,7 +170,7 @@ record RegisterRowRule(RecordedRows record) {
             row.text("KEYS_").lines().forEach(key -> listed.add(List.of(row.text("REGISTER_"), key)));
             numbered++;
         }
-        for (RowChange stripe : record.changes("CH_REGISTER_LOCK")) {
+        for (RowChange stripe : changesInUse("CH_REGISTER_LOCK")) {
             long added = stripe.after().orElseThrow().number("CHANGES_") - stripe.before().orElseThrow().number("CHANGES_");
             require(added > 0 && added <= numbered, Rule.ROWS, "it miscounts the changes of a register");
             numbered -= added;
@@ -168,7 +182,7 @@ record RegisterRowRule(RecordedRows record) {
     }
 
     private void checkDueRules(List<EntryVersion> entries) throws InvalidRecordException {
-        for (RowChange due : record.changes("CH_REGISTER_DUE")) {
+        for (RowChange due : changesInUse("CH_REGISTER_DUE")) {
             String register = due.row().text("REGISTER_");
             if (entries.stream().noneMatch(entry -> entry.register().equals(register) && entry.key().equals(due.row().text("KEY_")))) {
                 requireExecutorOf(register, due.row().text("RULE_"));

@@ -1,0 +1,61 @@
+package org.chancery.engine.validation;
+import java.time.Duration;
+import java.util.Set;
+import org.chancery.engine.spi.record.ParsedTransition;
+import java.time.Instant;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.OpenedRecord;
+import java.util.stream.Collectors;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.ByzantineQuorum;
+import java.util.Comparator;
+
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.ledger.Violation.Rule;
+
+/**
+ * The time on which the organisations agree, read from the log: the latest that f + 1 of them have reached in their
+ * records. At least one of those is honest, so no liar can fire a timer early by dating records ahead or behind.
+ */
+record ConsortiumClock(ValidatorStateFile state, MemberRoster roster) {
+    private static final String TIME = "time ";
+
+    /** A record without a case may have any time, or the organisations could not resume after a stop. */
+    void check(OpenedRecord record) throws InvalidRecordException {
+        Instant recorded = Instant.ofEpochMilli(timeOf(record).toEpochMilli()); // refuses a time that cannot be stored
+        Set<String> signers = signersOf(record);
+        Instant agreed = roster.members().stream()
+                .map(member -> {
+                    Instant last = Instant.ofEpochMilli(state.getLong(TIME + member.name()));
+                    return signers.contains(member.name()) && recorded.isAfter(last) ? recorded : last;
+                })
+                .sorted(Comparator.reverseOrder())
+                .toList()
+                .get(ByzantineQuorum.toleratedLiars(roster.members().size()));
+        boolean dated = !record.part().cases().isEmpty() || record.has("date-rule-applied") || record.has("deployed");
+        require(
+                !dated || Stream.concat(Stream.of(recorded), record.transitions().stream().map(ParsedTransition::at))
+                        .allMatch(time -> Duration.between(agreed, time).abs().compareTo(roster.maxSkew()) <= 0),
+                Rule.TIME,
+                "it is dated " + recorded + ", but the organisations agree on " + agreed);
+    }
+
+    void add(OpenedRecord record) {
+        for (String member : signersOf(record)) {
+            state.putLong(TIME + member, Math.max(state.getLong(TIME + member), timeOf(record).toEpochMilli()));
+        }
+    }
+
+    /** The user's organisation compares a record's time with its own clock before it signs. */
+    private Set<String> signersOf(OpenedRecord record) {
+        return record.executor().isEmpty()
+                ? Set.of()
+                : Stream.concat(Stream.of(record.executor()), roster.findByDepartment(record.actor("org")).map(MemberRoster.Member::name).stream())
+                        .collect(Collectors.toSet());
+    }
+
+    private static Instant timeOf(OpenedRecord record) {
+        return Instant.parse(record.header().path("time").asString(""));
+    }
+}

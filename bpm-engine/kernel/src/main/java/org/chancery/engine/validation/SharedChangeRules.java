@@ -1,0 +1,124 @@
+package org.chancery.engine.validation;
+import java.util.List;
+import org.chancery.engine.spi.conformance.RowChange;
+import java.util.TreeMap;
+import org.chancery.engine.spi.record.RecordDigests;
+import java.util.HashSet;
+import java.util.Set;
+import org.chancery.engine.spi.record.ParsedTransition;
+import java.util.stream.Stream;
+import org.chancery.ledger.SideLedgerService;
+import java.util.SortedMap;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+import java.util.stream.Collectors;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.engine.gate.OpenedRecord;
+import java.util.Map;
+import org.chancery.engine.api.model.ModelFiles;
+
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.ledger.Violation.Rule;
+
+/**
+ * Checks the changes that concern all organisations: releases, repairs of cases, calendars and schema versions. Each needs
+ * an {@code approve} line in the roster, and must do no more than that line says.
+ */
+record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster roster) {
+    /** The events by which the owner of a case could skip or undo another organisation's step. */
+    private static final Set<String> REPAIRS = Set.of("modified", "migrated", "moved", "edited", "restarted");
+    /** For each event that changes the rules for everyone, the map whose entry it records. */
+    private static final Map<String, String> ENTRY_EVENTS =
+            Map.of("calendar-set", "chancery.calendar", ActiveSchemaVersion.CHANGED, "chancery.schema");
+
+    /** Returns the numbers of the cases that the record repairs. */
+    Set<String> check() throws InvalidRecordException {
+        List<RowChangeSet.Entry> released = rows.changedRows(RowOwner.Type.RELEASE);
+        if (!released.isEmpty() || record.has("deployed")) {
+            checkRelease(released);
+        }
+        for (RowChangeSet.Entry entry : rows.changedRows(RowOwner.Type.APPROVED)) {
+            RowChange.Row row = entry.after().orElseThrow();
+            requireApproved("entry " + row.text("REGISTER_") + " " + row.text("KEY_") + " " + row.text("VALUE_"));
+        }
+        Set<String> repaired = new HashSet<>();
+        for (ParsedTransition event : record.transitions()) {
+            require(
+                    !event.type().equals(SideLedgerService.ADDED) || !event.members().has(SideLedgerService.SHARD),
+                    Rule.SHARED_CHANGE,
+                    "it adds a shard");
+            String map = ENTRY_EVENTS.get(event.type());
+            require(
+                    map == null || rows.changes("CH_REGISTER").stream().anyMatch(entry -> entry.row().text("REGISTER_").equals(map)),
+                    Rule.SHARED_CHANGE,
+                    "it has the event " + event.type() + " without its entry");
+            if (REPAIRS.contains(event.type())) {
+                String number = rows.caseNumber(event);
+                if (!roster.approvals().contains("repair " + rows.find("CH_CASE", number).row().text("SERVICE_"))) {
+                    requireApproved("repair " + number);
+                }
+                repaired.add(number);
+            }
+        }
+        return repaired;
+    }
+
+    private void requireApproved(String change) throws InvalidRecordException {
+        require(roster.approvals().contains(change), Rule.APPROVAL, "approve " + change);
+    }
+
+    private void checkRelease(List<RowChangeSet.Entry> released) throws InvalidRecordException {
+        List<RowChange> deployments = rows.changes("ACT_RE_DEPLOYMENT");
+        require(deployments.size() == 1 && deployments.getFirst().isInsert(), Rule.SHARED_CHANGE, "it changes what a release has deployed");
+        RowChange.Row deployment = deployments.getFirst().row();
+        SortedMap<String, String> files = new TreeMap<>();
+        for (RowChange resource : rows.changes("ACT_GE_BYTEARRAY")) {
+            RowChange.Row row = resource.row();
+            if (row.get("DEPLOYMENT_ID_") != null) {
+                require(
+                        files.put(row.text("NAME_"), RecordDigests.hash((byte[]) row.get("BYTES_"))) == null,
+                        Rule.ROWS,
+                        "it deploys two files of one name");
+            }
+        }
+        String service = deployment.text("NAME_");
+        requireApproved("release " + service + " " + ModelFiles.hashListing(files));
+        require(rows.executor().ownsService(service), Rule.AUTHORITY, "another organisation owns the service " + service);
+
+        Set<List<String>> stated = new HashSet<>();
+        for (ParsedTransition event : record.transitions()) {
+            if (event.type().equals("deployed")) {
+                require(event.text("model").equals(files.get(event.text("resource"))), Rule.ROWS, "it states a file that it does not deploy");
+                stated.add(List.of(event.text("resource"), event.text("process") + event.text("decision"), event.text("version")));
+            }
+        }
+        Set<String> processes = rows.changes("ACT_RE_PROCDEF").stream().map(row -> row.row().text("KEY_")).collect(Collectors.toSet());
+        for (RowChangeSet.Entry entry : released) {
+            RowChange change = entry.toChange();
+            String table = entry.table.name();
+            boolean fits = entry.table.indexOf("RESOURCE_NAME_") >= 0 || table.equals("ACT_GE_BYTEARRAY")
+                    ? change.isInsert() && change.row().text("DEPLOYMENT_ID_").equals(deployment.text("ID_"))
+                    : isDeclaredBy(entry, processes, files);
+            boolean isStated = !table.matches("ACT_RE_PROCDEF|ACT_RE_DECISION_DEF")
+                    || stated.remove(List.of(change.row().text("RESOURCE_NAME_"), change.row().text("KEY_"), Long.toString(change.row().number("VERSION_"))));
+            require(fits && isStated, Rule.ROWS, "its row of " + table + " does not belong to the release");
+        }
+        require(stated.stream().allMatch(file -> file.get(1).isEmpty()), Rule.ROWS, "it states a model that it does not deploy");
+    }
+
+    /** A declaration's row has the text of its file, and names the processes of its pack. */
+    private static boolean isDeclaredBy(RowChangeSet.Entry entry, Set<String> processes, Map<String, String> files) {
+        RowChange change = entry.toChange();
+        for (String column : List.of("PROCESSES_", "PROCESS_", "PROC_DEF_KEY_")) {
+            if (entry.table.indexOf(column) >= 0
+                    && !(change.before().stream().allMatch(row -> processes.contains(row.text(column).split(" ")[0]))
+                            && change.after().stream().allMatch(row -> processes.containsAll(List.of(row.text(column).split(" ")))))) {
+                return false;
+            }
+        }
+        return Stream.of("FILE_", "DMN_")
+                .filter(column -> entry.table.indexOf(column) >= 0 && (change.isInsert() || change.updates(column)))
+                .map(column -> change.row().text(column))
+                .allMatch(text -> text.isEmpty() || files.containsValue(ModelFiles.hash(text)));
+    }
+}
