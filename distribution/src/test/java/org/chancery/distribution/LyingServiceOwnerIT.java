@@ -38,10 +38,10 @@ class LyingServiceOwnerIT {
     @Test
     void noLieAboutRegistersOrMoneyIsAccepted(@TempDir Path directory) {
         Map<String, String> files = new HashMap<>(ShippedPacks.files("property-transfer").texts());
-        files.keySet().removeIf(name -> name.endsWith(ModelFiles.SCENARIO) && !name.endsWith("acceptance.scenario"));
+        files.keySet().removeIf(name -> name.endsWith(ModelFiles.SCENARIO) && !name.matches(".*(acceptance|usual)\\.scenario"));
         ModelFiles pack = ModelFiles.of(files);
         try (OfflineWorkbench workbench = PackScenarioRunner.newWorkbench(pack)) {
-            workbench.test(pack, Locale.ENGLISH, result -> assertThat(result.failure()).isEmpty());
+            assertThat(workbench.test(pack, Locale.ENGLISH, _ -> {}).results()).singleElement().satisfies(result -> assertThat(result.failure()).isEmpty());
             try (ValidatingMember opened = new ValidatingMember(workbench.ledger(), 0, directory, MEMBERS)) {
                 member = opened;
                 lieAboutALoad(member.followUntil("entries-loaded"));

@@ -1,12 +1,12 @@
 package org.chancery.ledger;
+import java.security.KeyFactory;
+import java.security.spec.X509EncodedKeySpec;
+import java.security.Signature;
+import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
 import java.util.Map;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -133,21 +133,30 @@ public record MemberSignature(String node, Claims claims, String jws) {
 
     /** Returns the organisation that has signed the claims for the roster's log. The caller compares them with the record. */
     public Optional<MemberRoster.Member> verify(MemberRoster roster) {
-        return roster.findByNode(node)
-                .filter(member ->
-                        member.name().equals(claims.member()) && roster.log().equals(claims.log()))
-                .filter(member ->
-                        isSignedWith(Objects.requireNonNull(member.nodeKeys().get(node))));
+        return verify(roster, MemberSignature::verifyWithJdk);
     }
 
-    private boolean isSignedWith(String key) {
+    /** Verifies an {@link #ALGORITHM} signature with a key as a roster lists it. */
+    @FunctionalInterface
+    public interface Verifier {
+        boolean verify(String key, byte[] text, byte[] signature);
+    }
+
+    /** Like {@link #verify(MemberRoster)}, with another implementation of the algorithm. */
+    public Optional<MemberRoster.Member> verify(MemberRoster roster, Verifier verifier) {
         int end = jws.lastIndexOf('.');
+        return roster.findByNode(node)
+                .filter(member -> member.name().equals(claims.member()) && roster.log().equals(claims.log()))
+                .filter(member -> verifier.verify(
+                        Objects.requireNonNull(member.nodeKeys().get(node)), utf8(jws.substring(0, end)), decode(jws.substring(end + 1))));
+    }
+
+    private static boolean verifyWithJdk(String key, byte[] text, byte[] signature) {
         try {
             Signature verifier = Signature.getInstance(ALGORITHM);
-            verifier.initVerify(KeyFactory.getInstance("EC")
-                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(key))));
-            verifier.update(utf8(jws.substring(0, end)));
-            return verifier.verify(decode(jws.substring(end + 1)));
+            verifier.initVerify(KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(key))));
+            verifier.update(text);
+            return verifier.verify(signature);
         } catch (GeneralSecurityException invalid) {
             return false;
         }

@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import org.chancery.ledger.proof.Es256;
 import java.util.stream.Stream;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
@@ -105,7 +106,7 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
         MemberSignature signature =
                 record.signature(role).orElseThrow(() -> new InvalidRecordException(Rule.SIGNATURE, "it is not signed"));
         MemberRoster.Member signer = signature
-                .verify(roster)
+                .verify(roster, Es256::verify)
                 .orElseThrow(() -> new InvalidRecordException(
                         Rule.SIGNATURE, "no member's key has made its signature for this log"));
         require(

@@ -1,4 +1,5 @@
 package org.chancery.ledger.raft.membership;
+import org.chancery.ledger.proof.Es256;
 
 import static org.chancery.ledger.log.FileSigningKey.passwordFile;
 
@@ -162,7 +163,7 @@ public final class MemberKey {
 
     /** Signs as the node of an organisation. */
     public MemberSignature sign(String node, MemberSignature.Claims claims) {
-        return MemberSignature.create(node, claims, text -> sign(MemberSignature.ALGORITHM, text));
+        return MemberSignature.create(node, claims, text -> Es256.sign(pair.getPrivate(), text));
     }
 
     /** Returns a member's public key as a {@link MemberRoster} lists it. */

@@ -1,0 +1,51 @@
+package org.chancery.ledger.proof;
+import java.util.Base64;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.bouncycastle.crypto.CipherParameters;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.params.ECPublicKeyParameters;
+import org.bouncycastle.crypto.signers.DSADigestSigner;
+import org.bouncycastle.crypto.signers.ECDSASigner;
+import org.bouncycastle.crypto.signers.PlainDSAEncoding;
+import org.bouncycastle.crypto.util.PublicKeyFactory;
+import org.bouncycastle.math.ec.WNafUtil;
+
+/**
+ * ECDSA on P-256 with SHA-256, as JWS encodes it (RFC 7518 §3.4). Every node verifies every record, and Bouncy Castle does
+ * that seven times as fast as the JDK once it has tables for a key. Thread-safe.
+ */
+public final class Es256 {
+    /** Holds only the keys of rosters, which officers have signed. */
+    private static final Map<String, ECPublicKeyParameters> KEYS = new ConcurrentHashMap<>();
+
+    private Es256() {}
+
+    public static byte[] sign(CipherParameters privateKey, byte[] text) {
+        return newSigner(true, privateKey, text).generateSignature();
+    }
+
+    /** @param key a SubjectPublicKeyInfo of P-256, in base64 */
+    public static boolean verify(String key, byte[] text, byte[] signature) {
+        return newSigner(false, KEYS.computeIfAbsent(key, Es256::parse), text).verifySignature(signature);
+    }
+
+    private static DSADigestSigner newSigner(boolean signs, CipherParameters key, byte[] text) {
+        DSADigestSigner signer = new DSADigestSigner(new ECDSASigner(), new SHA256Digest(), PlainDSAEncoding.INSTANCE);
+        signer.init(signs, key);
+        signer.update(text, 0, text.length);
+        return signer;
+    }
+
+    private static ECPublicKeyParameters parse(String key) {
+        try {
+            ECPublicKeyParameters parsed = (ECPublicKeyParameters) PublicKeyFactory.createKey(Base64.getDecoder().decode(key));
+            WNafUtil.configureBasepoint(parsed.getQ());
+            return parsed;
+        } catch (IOException e) {
+            throw new IllegalArgumentException("a roster's key cannot be read", e);
+        }
+    }
+}
