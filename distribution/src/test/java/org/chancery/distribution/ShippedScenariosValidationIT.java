@@ -1,6 +1,4 @@
 package org.chancery.distribution;
-import java.util.stream.Collectors;
-import java.util.Set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.workbench.ScenarioService;
@@ -31,11 +31,12 @@ class ShippedScenariosValidationIT {
      * which no real account could.
      */
     private static final Set<String> WITH_PORTAL = Stream.concat(
-                    Stream.of("identity-proofing identity-change chain-governance appeal evl budget-audit fund-investigation public-tender tender-amendment tender-bid tender-objection".split(" "))
+                    Stream.of(
+                                    "identity-proofing identity-change chain-governance appeal evl budget-audit fund-investigation public-tender tender-amendment tender-bid tender-objection"
+                                            .split(" "))
                             .map("service:"::concat),
                     Stream.of("staff", "court"))
             .collect(Collectors.toSet());
-
 
     static Stream<Named<ModelFiles>> packs() {
         return ShippedPacks.available().stream()

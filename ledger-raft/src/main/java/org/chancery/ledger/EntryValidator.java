@@ -27,7 +27,8 @@ public interface EntryValidator extends AutoCloseable {
          * @param roster the one in force; a new roster gets a new validator
          * @param leaves returns an accepted leaf; empty beyond the end of the log
          */
-        EntryValidator open(Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves);
+        EntryValidator open(
+                Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves);
     }
 
     /** Returns the number of leaves that the state includes, which is the index of the next one. */

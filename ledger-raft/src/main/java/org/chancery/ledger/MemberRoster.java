@@ -1,6 +1,6 @@
 package org.chancery.ledger;
-import java.time.Duration;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,14 @@ import java.util.Set;
  * @param approvers the organisations without whose signatures no later roster approves a change
  * @param approvals the shared changes that an organisation may make while this roster is in force
  */
-public record MemberRoster(String log, int number, int rules, Duration maxSkew, Set<String> approvers, Set<String> approvals, List<Member> members) {
+public record MemberRoster(
+        String log,
+        int number,
+        int rules,
+        Duration maxSkew,
+        Set<String> approvers,
+        Set<String> approvals,
+        List<Member> members) {
 
     /**
      * One organisation.
@@ -29,12 +36,17 @@ public record MemberRoster(String log, int number, int rules, Duration maxSkew, 
      * @param officers the verifier keys (C2SP signed-note) of the people who sign rosters for it
      */
     public record Member(
-            String name, String host, Map<String, String> nodeKeys, Set<String> departments, Set<String> services, List<String> officers) {
+            String name,
+            String host,
+            Map<String, String> nodeKeys,
+            Set<String> departments,
+            Set<String> services,
+            List<String> officers) {
 
         public Member {
             nodeKeys = Map.copyOf(nodeKeys);
             departments = Set.copyOf(departments);
-services = Set.copyOf(services);
+            services = Set.copyOf(services);
             officers = List.copyOf(officers);
         }
 
@@ -46,7 +58,7 @@ services = Set.copyOf(services);
 
     public MemberRoster {
         approvers = Set.copyOf(approvers);
- approvals = Set.copyOf(approvals);
+        approvals = Set.copyOf(approvals);
         members = List.copyOf(members);
     }
 
@@ -66,7 +78,6 @@ services = Set.copyOf(services);
                 .filter(member -> member.nodeKeys().containsKey(node))
                 .findFirst();
     }
-
 
     public Optional<Member> findByName(String name) {
         return members.stream().filter(member -> member.name().equals(name)).findFirst();

@@ -1,7 +1,8 @@
 package org.chancery.ledger;
+
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -43,7 +44,8 @@ public record MemberScope(Optional<MemberRoster> shared, String node) {
     }
 
     private boolean owns(Function<MemberRoster, MemberRoster.Member> owner) {
-        return shared.map(roster -> owner.apply(roster).nodeKeys().containsKey(node)).orElse(true);
+        return shared.map(roster -> owner.apply(roster).nodeKeys().containsKey(node))
+                .orElse(true);
     }
 
     /** Returns an SQL condition: that this expression is the key of one of its services. */

@@ -1,20 +1,20 @@
 package org.chancery.ledger;
-import java.security.KeyFactory;
-import java.security.spec.X509EncodedKeySpec;
-import java.security.Signature;
-import java.security.GeneralSecurityException;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
 
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An organisation's signature on a record: a compact JWS (RFC 7515) with ES256 (RFC 7518 §3.4). Only the form in {@code
@@ -73,7 +73,8 @@ public record MemberSignature(String node, Claims claims, String jws) {
 
     /** Reads a record's signature without verifying it; empty if it is missing, malformed or in a withheld header. */
     public static Optional<MemberSignature> find(String leaf, RecordOpening opening, Role role) {
-        Matcher members = JWS_MEMBERS.matcher(opening.lines().isEmpty() ? leaf : opening.lines().getFirst());
+        Matcher members = JWS_MEMBERS.matcher(
+                opening.lines().isEmpty() ? leaf : opening.lines().getFirst());
         return members.find()
                 ? Optional.ofNullable(members.group(role.name())).flatMap(MemberSignature::parse)
                 : Optional.empty();
@@ -146,15 +147,19 @@ public record MemberSignature(String node, Claims claims, String jws) {
     public Optional<MemberRoster.Member> verify(MemberRoster roster, Verifier verifier) {
         int end = jws.lastIndexOf('.');
         return roster.findByNode(node)
-                .filter(member -> member.name().equals(claims.member()) && roster.log().equals(claims.log()))
+                .filter(member ->
+                        member.name().equals(claims.member()) && roster.log().equals(claims.log()))
                 .filter(member -> verifier.verify(
-                        Objects.requireNonNull(member.nodeKeys().get(node)), utf8(jws.substring(0, end)), decode(jws.substring(end + 1))));
+                        Objects.requireNonNull(member.nodeKeys().get(node)),
+                        utf8(jws.substring(0, end)),
+                        decode(jws.substring(end + 1))));
     }
 
     private static boolean verifyWithJdk(String key, byte[] text, byte[] signature) {
         try {
             Signature verifier = Signature.getInstance(ALGORITHM);
-            verifier.initVerify(KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(key))));
+            verifier.initVerify(KeyFactory.getInstance("EC")
+                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(key))));
             verifier.update(text);
             return verifier.verify(signature);
         } catch (GeneralSecurityException invalid) {

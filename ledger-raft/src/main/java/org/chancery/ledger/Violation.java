@@ -1,4 +1,5 @@
 package org.chancery.ledger;
+
 import java.util.Optional;
 
 /**

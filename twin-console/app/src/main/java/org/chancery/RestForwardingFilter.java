@@ -97,10 +97,11 @@ final class RestForwardingFilter implements Filter {
         @Override
         public boolean shouldForward() {
             // Each organisation of a shared ledger executes its own calls.
-            return !shard.ledger().memberScope().isShared() && switch (shard.availability()) {
-                case STANDBY, NO_QUORUM, CATCHING_UP -> true;
-                case OPEN, NO_SUBJECT_KEYS, DISK_FULL, NO_DATABASE, DIVERGED -> false;
-            };
+            return !shard.ledger().memberScope().isShared()
+                    && switch (shard.availability()) {
+                        case STANDBY, NO_QUORUM, CATCHING_UP -> true;
+                        case OPEN, NO_SUBJECT_KEYS, DISK_FULL, NO_DATABASE, DIVERGED -> false;
+                    };
         }
     }
 

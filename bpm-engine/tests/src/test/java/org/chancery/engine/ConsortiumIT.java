@@ -1,12 +1,8 @@
 package org.chancery.engine;
-import org.chancery.engine.api.account.UserAccount;
-import org.chancery.engine.api.EngineException;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;import org.chancery.engine.api.account.UserAccount;
-import java.time.Instant;
-import org.chancery.engine.api.account.AccountService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.chancery.engine.ThreeNodeFixture.await;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
 import static org.chancery.engine.fixtures.TestActors.FOUNDER;
@@ -26,6 +22,7 @@ import java.security.KeyFactory;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -43,6 +40,9 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.chancery.audit.VerifyCommand;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineAvailability;
@@ -319,8 +319,10 @@ class ConsortiumIT {
         owner = MARKET;
         enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
         assertThat(forwardAsLiar("tasks.claim", "voter-4", TAX_ZHAO, task)).contains("consortium.other-member");
-        assertThat(forwardAsLiar("accounts.recover", "voter-4", "founder@example.org", "hash")).contains("consortium.other-member");
-        assertThatThrownBy(() -> forwardAsLiar("tasks.claim", "voter-3", TAX_ZHAO, task)).hasStackTraceContaining("PERMISSION_DENIED");
+        assertThat(forwardAsLiar("accounts.recover", "voter-4", "founder@example.org", "hash"))
+                .contains("consortium.other-member");
+        assertThatThrownBy(() -> forwardAsLiar("tasks.claim", "voter-3", TAX_ZHAO, task))
+                .hasStackTraceContaining("PERMISSION_DENIED");
         complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
         assertSameLog();
         assertThat(nodes.values())
@@ -329,40 +331,70 @@ class ConsortiumIT {
     }
 
     private void release(int node, String department) {
-        engine(node).models().deploy(TestActors.person("p-" + department + "-analyst", department, Actor.Role.ANALYST), "licence", LicenceBundles.withoutPublicFacts().resources());
+        engine(node)
+                .models()
+                .deploy(
+                        TestActors.person("p-" + department + "-analyst", department, Actor.Role.ANALYST),
+                        "licence",
+                        LicenceBundles.withoutPublicFacts().resources());
     }
 
     @Test
     void releaseNeedsTheOrganisationsThatTheRosterNames() throws Exception {
         owner = MARKET;
         enrol(writeRoster(2, text -> text.replace("rules 1\n", "rules 1\napprover portal\n"), HONEST));
-        Object line = catchThrowableOfType(EngineException.NotPermitted.class, () -> release(MARKET, "amr")).details().get("line");
+        Object line = catchThrowableOfType(EngineException.NotPermitted.class, () -> release(MARKET, "amr"))
+                .details()
+                .get("line");
         UnaryOperator<String> approve = text -> text.replace("rules 1\n", "rules 1\napprover portal\n" + line + "\n");
 
-        assertThat(writeRoster(3, approve, List.of(MARKET, REVENUE, LIAR)).read().findProblem(LOG, nodes.get(PORTAL).consortium().roster()))
+        assertThat(writeRoster(3, approve, List.of(MARKET, REVENUE, LIAR))
+                        .read()
+                        .findProblem(LOG, nodes.get(PORTAL).consortium().roster()))
                 .contains("it approves a change, so the officers of portal must sign it");
         enrol(writeRoster(3, approve, HONEST));
         release(MARKET, "amr");
 
         String number = apply("a");
         complete(MARKET, AMR_LI, number, GRANT);
-        assertThat(engine(PORTAL).models().services()).singleElement().extracting("version").isEqualTo(2);
+        assertThat(engine(PORTAL).models().services())
+                .singleElement()
+                .extracting("version")
+                .isEqualTo(2);
     }
 
     /** Sends a command to the owner of the service in the name of a node. */
     private String forwardAsLiar(String command, String sender, Object... arguments) {
         String request = JsonCodec.write(Map.of(
-                "id", UUID.randomUUID(),
-                "term", Long.MAX_VALUE,
-                "command", command,
-                "arguments", Stream.of(arguments).map(argument -> argument instanceof Actor actor
-                        ? Map.of("personId", actor.personId(), "organisation", actor.organisation(), "roles", actor.roles(), "groups", actor.groups())
-                        : argument).toList()));
+                "id",
+                UUID.randomUUID(),
+                "term",
+                Long.MAX_VALUE,
+                "command",
+                command,
+                "arguments",
+                Stream.of(arguments)
+                        .map(argument -> argument instanceof Actor actor
+                                ? Map.of(
+                                        "personId",
+                                        actor.personId(),
+                                        "organisation",
+                                        actor.organisation(),
+                                        "roles",
+                                        actor.roles(),
+                                        "groups",
+                                        actor.groups())
+                                : argument)
+                        .toList()));
         byte[] response = nodes.get(LIAR)
                 .ledger()
                 .messaging()
                 .orElseThrow()
-                .request("voter-" + owner, "command@" + sender, request.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(30));
+                .request(
+                        "voter-" + owner,
+                        "command@" + sender,
+                        request.getBytes(StandardCharsets.UTF_8),
+                        Duration.ofSeconds(30));
         return new String(response, StandardCharsets.UTF_8);
     }
 
@@ -371,7 +403,10 @@ class ConsortiumIT {
         owner = MARKET;
         enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
 
-        List<String> numbers = IntStream.range(0, 12).parallel().mapToObj(key -> apply("case-" + key)).toList();
+        List<String> numbers = IntStream.range(0, 12)
+                .parallel()
+                .mapToObj(key -> apply("case-" + key))
+                .toList();
         for (String number : numbers) {
             complete(MARKET, AMR_LI, number, GRANT);
             complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
@@ -379,9 +414,16 @@ class ConsortiumIT {
 
         assertSameLog();
         Ledger ledger = nodes.get(PORTAL).ledger();
-        Leaf last = ledger.leaf(engine(REVENUE).cases().auditTrail(FOUNDER, numbers.getLast()).getLast().leaf());
-        assertThat(JsonCodec.parse(ledger.record(last)).path("executor").asString("")).isEqualTo("market");
-        assertThat(JsonCodec.parse(last.publicPart()).path("node").asString("")).as("what anyone can read").isEqualTo("engine-4");
+        Leaf last = ledger.leaf(engine(REVENUE)
+                .cases()
+                .auditTrail(FOUNDER, numbers.getLast())
+                .getLast()
+                .leaf());
+        assertThat(JsonCodec.parse(ledger.record(last)).path("executor").asString(""))
+                .isEqualTo("market");
+        assertThat(JsonCodec.parse(last.publicPart()).path("node").asString(""))
+                .as("what anyone can read")
+                .isEqualTo("engine-4");
         for (Node node : nodes.values()) {
             assertThat(node.engine().catchUp(Duration.ofSeconds(30))).isTrue();
             assertThat(node.engine().audit(TestActors.AUDITOR).differences()).isEmpty();
@@ -399,10 +441,16 @@ class ConsortiumIT {
         assertThat(engine(MARKET).catchUp(Duration.ofSeconds(30))).isTrue();
 
         assertThat(market.findManaged()).map(UserAccount::actor).containsExactly(first, second);
-        assertThat(market.findByUsername("admin")).map(UserAccount::passwordHash).contains("hash of 2");
-        assertThat(police.findByPersonId(first.personId())).map(UserAccount::passwordHash).contains("");
-        assertThatThrownBy(() -> police.disable(rogue, first.personId())).hasMessageContaining("consortium.other-member");
-        assertThatThrownBy(() -> police.assign(first, second.personId(), UserAccount.Access.CITIZEN)).hasMessageContaining("consortium.other-member");
+        assertThat(market.findByUsername("admin"))
+                .map(UserAccount::passwordHash)
+                .contains("hash of 2");
+        assertThat(police.findByPersonId(first.personId()))
+                .map(UserAccount::passwordHash)
+                .contains("");
+        assertThatThrownBy(() -> police.disable(rogue, first.personId()))
+                .hasMessageContaining("consortium.other-member");
+        assertThatThrownBy(() -> police.assign(first, second.personId(), UserAccount.Access.CITIZEN))
+                .hasMessageContaining("consortium.other-member");
 
         market.disable(first, second.personId());
         assertThat(market.findByUsername("deputy")).map(UserAccount::enabled).contains(false);
@@ -410,7 +458,8 @@ class ConsortiumIT {
 
     private Actor bootstrapAdministrator(int node, String name) {
         AccountService accounts = engine(node).accounts();
-        accounts.bootstrapAdministrator(name, new UserAccount.Invitation("invitation", Instant.now().plusSeconds(600)));
+        accounts.bootstrapAdministrator(
+                name, new UserAccount.Invitation("invitation", Instant.now().plusSeconds(600)));
         accounts.acceptInvitation(name, "invitation", "hash of " + node);
         return accounts.findByUsername(name).orElseThrow().actor();
     }

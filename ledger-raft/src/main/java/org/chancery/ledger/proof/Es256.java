@@ -1,9 +1,9 @@
 package org.chancery.ledger.proof;
-import java.util.Base64;
+
 import java.io.IOException;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-
 import org.bouncycastle.crypto.CipherParameters;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.params.ECPublicKeyParameters;
@@ -41,7 +41,8 @@ public final class Es256 {
 
     private static ECPublicKeyParameters parse(String key) {
         try {
-            ECPublicKeyParameters parsed = (ECPublicKeyParameters) PublicKeyFactory.createKey(Base64.getDecoder().decode(key));
+            ECPublicKeyParameters parsed = (ECPublicKeyParameters)
+                    PublicKeyFactory.createKey(Base64.getDecoder().decode(key));
             WNafUtil.configureBasepoint(parsed.getQ());
             return parsed;
         } catch (IOException e) {

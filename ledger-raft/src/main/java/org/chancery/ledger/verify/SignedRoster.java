@@ -1,7 +1,6 @@
 package org.chancery.ledger.verify;
-import java.util.TreeSet;
-import java.time.Duration;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.chancery.ledger.ByzantineQuorum;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.MemberRoster.Member;
@@ -69,13 +69,14 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
         if (!roster.log().equals(log) || roster.number() != number) {
             return Optional.of("the next roster must have the lines 'log " + log + "' and 'number " + number + "'");
         }
-        Set<String> missing = new TreeSet<>(inForce
-                .filter(old -> !old.approvals().containsAll(roster.approvals()))
-                .map(MemberRoster::approvers)
-                .orElse(Set.of()));
+        Set<String> missing =
+                new TreeSet<>(inForce.filter(old -> !old.approvals().containsAll(roster.approvals()))
+                        .map(MemberRoster::approvers)
+                        .orElse(Set.of()));
         inForce.stream().flatMap(old -> signers(old).stream()).forEach(member -> missing.remove(member.name()));
         if (!missing.isEmpty()) {
-            return Optional.of("it approves a change, so the officers of " + String.join(" and ", missing) + " must sign it");
+            return Optional.of(
+                    "it approves a change, so the officers of " + String.join(" and ", missing) + " must sign it");
         }
         int needed = inForce.map(old -> ByzantineQuorum.size(old.members().size()))
                 .orElse(roster.members().size());
@@ -102,7 +103,8 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
             String log = read("log", "[\\p{Graph}&&[^\"\\\\]]{1,200}");
             int number = Integer.parseInt(read("number", "[1-9]\\d{0,5}"));
             int rules = Integer.parseInt(read("rules", "[1-9]\\d{0,5}"));
-            Duration maxSkew = Duration.ofMinutes(isNext("skew") ? Long.parseLong(read("skew", "[1-9]\\d{0,7}")) : DEFAULT_SKEW_MINUTES);
+            Duration maxSkew = Duration.ofMinutes(
+                    isNext("skew") ? Long.parseLong(read("skew", "[1-9]\\d{0,7}")) : DEFAULT_SKEW_MINUTES);
             Set<String> approvers = readAll("approver", NAME);
             Set<String> approvals = readAll("approve", "(release|repair|entry) [\\p{Graph} ]{1,400}");
             List<Member> members = new ArrayList<>();

@@ -1,5 +1,4 @@
 package org.chancery.perf.cli;
-import org.chancery.perf.cluster.ConsortiumBench;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import org.chancery.perf.city.CityBench;
 import org.chancery.perf.city.IngestBench;
 import org.chancery.perf.city.NetworkBench;
 import org.chancery.perf.cluster.AgeBench;
+import org.chancery.perf.cluster.ConsortiumBench;
 import org.chancery.perf.cluster.PeerBench;
 import org.chancery.perf.cluster.RestartBench;
 import org.chancery.perf.cluster.ShardsBench;

@@ -1,6 +1,4 @@
 package org.chancery.perf.cluster;
-import org.chancery.ledger.MemberRoster;
-import org.chancery.ledger.Consortium;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +21,9 @@ import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.ledger.Consortium;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.MemberRoster;
 import org.chancery.perf.Timing;
 import org.chancery.perf.faults.BenchNodeServer;
 import org.chancery.perf.faults.MultiProcessCluster;
@@ -116,7 +116,12 @@ final class ChancerySubject implements ComparedNode.Subject {
                 yield "ok";
             }
             case "settle" -> settle();
-            case "roster" -> Integer.toString(main.ledger().consortium().flatMap(Consortium::roster).map(MemberRoster::number).orElse(0));
+            case "roster" ->
+                Integer.toString(main.ledger()
+                        .consortium()
+                        .flatMap(Consortium::roster)
+                        .map(MemberRoster::number)
+                        .orElse(0));
             case "count-statements" -> sql("set query_statistics_max_entries 5000; set query_statistics true");
             case "statements" ->
                 sql("select sum(EXECUTION_COUNT) from information_schema.query_statistics; set query_statistics false");

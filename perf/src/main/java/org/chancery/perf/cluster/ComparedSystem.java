@@ -1,5 +1,4 @@
 package org.chancery.perf.cluster;
-import java.util.stream.IntStream;
 
 import java.io.File;
 import java.io.IOException;
@@ -7,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.perf.ParallelTasks;
@@ -41,11 +41,19 @@ record ComparedSystem(BenchTarget target, Path data, Optional<PostgresServer> po
 
     /** @param rate cases per second; 0 for as many as possible */
     Block run(BenchModel model, int clients, int seconds, double rate) throws IOException, InterruptedException {
-        return run(model, IntStream.range(0, Math.min(clients, target.sockets().size())).boxed().toList(), clients, seconds, rate);
+        return run(
+                model,
+                IntStream.range(0, Math.min(clients, target.sockets().size()))
+                        .boxed()
+                        .toList(),
+                clients,
+                seconds,
+                rate);
     }
 
     /** @param entryNodes the nodes that have the clients */
-    Block run(BenchModel model, List<Integer> entryNodes, int clients, int seconds, double rate) throws IOException, InterruptedException {
+    Block run(BenchModel model, List<Integer> entryNodes, int clients, int seconds, double rate)
+            throws IOException, InterruptedException {
         int nodes = entryNodes.size();
         double cpu = target.cpuSeconds();
         long start = System.nanoTime();

@@ -1,27 +1,28 @@
 package org.chancery.perf.cluster;
-import java.nio.file.Files;
-import java.util.Optional;
-import org.chancery.perf.SampleSummary;
+
 import java.io.IOException;
-import org.chancery.perf.faults.ChildJvms;
 import java.io.PrintStream;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.chancery.ledger.raft.consortium.RosterFile;
-import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
-import org.chancery.perf.MachineInfo;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.time.Duration;
-import org.chancery.perf.faults.MultiProcessCluster;
-import org.chancery.engine.validation.RecordValidator;
-import org.chancery.perf.Timing;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.chancery.engine.api.node.ShardRegistry;
-import org.chancery.ledger.raft.storage.DataFiles;
-import java.util.HashMap;
+import org.chancery.engine.validation.RecordValidator;
+import org.chancery.ledger.raft.consortium.RosterFile;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
-import java.util.ArrayList;
+import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.perf.MachineInfo;
+import org.chancery.perf.SampleSummary;
+import org.chancery.perf.Timing;
+import org.chancery.perf.faults.ChildJvms;
+import org.chancery.perf.faults.MultiProcessCluster;
 
 /**
  * {@code ./chancery bench consortium [members|single [clients [seconds [rounds]]]]}: what signatures and validation cost.
@@ -35,7 +36,8 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
     private record Side(ComparedSystem system, int entryNode) {}
 
     public static void run(boolean single, int clients, int seconds, int rounds) throws Exception {
-        ConsortiumBench bench = new ConsortiumBench(clients, seconds, rounds, JitWarmUp.DEFAULT_MAX_DURATION, System.out);
+        ConsortiumBench bench =
+                new ConsortiumBench(clients, seconds, rounds, JitWarmUp.DEFAULT_MAX_DURATION, System.out);
         BenchResources.runWith(resources -> {
             Path directory = Files.createTempDirectory("members");
             resources.open(() -> () -> DataFiles.deleteRecursively(directory));
@@ -62,7 +64,9 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
     private void compareClusters(Path directory, BenchResources resources) throws Exception {
         Side plain = startCluster(directory.resolve("plain"), resources);
         Side shared = startCluster(directory.resolve("shared"), resources);
-        List<Path> data = IntStream.range(0, MEMBERS).mapToObj(node -> directory.resolve("shared").resolve(MultiProcessCluster.name(node))).toList();
+        List<Path> data = IntStream.range(0, MEMBERS)
+                .mapToObj(node -> directory.resolve("shared").resolve(MultiProcessCluster.name(node)))
+                .toList();
         List<Side> sides = List.of(plain, shared);
 
         enrol(shared.system().target(), data, 1, shared.entryNode(), shared.entryNode(), directory);
@@ -75,8 +79,10 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
     }
 
     private static Side startCluster(Path directory, BenchResources resources) throws Exception {
-        BenchSystemLauncher launcher = new BenchSystemLauncher(Files.createDirectory(directory), resources, ChildJvms.NODE_OPTIONS);
-        MultiProcessCluster cluster = resources.open(() -> MultiProcessCluster.launch(directory, MEMBERS, launcher::comparedCommand));
+        BenchSystemLauncher launcher =
+                new BenchSystemLauncher(Files.createDirectory(directory), resources, ChildJvms.NODE_OPTIONS);
+        MultiProcessCluster cluster =
+                resources.open(() -> MultiProcessCluster.launch(directory, MEMBERS, launcher::comparedCommand));
         BenchTarget target = new BenchTarget(directory.getFileName().toString(), cluster.sockets(), cluster.pids());
         return new Side(
                 new ComparedSystem(target, cluster.dataDirectory(0), Optional.empty()),
@@ -113,7 +119,11 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
         }
         for (int node = 0; node < data.size(); node++) {
             int client = node;
-            Timing.await("the roster", BenchTarget.TIMEOUT, 100, () -> system.send(client, "roster").equals(Integer.toString(number)));
+            Timing.await(
+                    "the roster",
+                    BenchTarget.TIMEOUT,
+                    100,
+                    () -> system.send(client, "roster").equals(Integer.toString(number)));
         }
         new ComparedSystem(system, data.getFirst(), Optional.empty()).settle(); // each organisation records its time
     }
@@ -124,7 +134,8 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
 
     private void warmUp(List<Side> sides) throws IOException, InterruptedException {
         for (Side side : sides) {
-            new JitWarmUp(maxWarmUp, out).run(side.system().target(), () -> run(side).perSecond());
+            new JitWarmUp(maxWarmUp, out)
+                    .run(side.system().target(), () -> run(side).perSecond());
         }
     }
 
@@ -136,15 +147,23 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
             }
         }
         List<List<Double>> rates = sides.stream()
-                .map(side -> blocks.get(side).stream().map(ComparedSystem.Block::perSecond).toList())
+                .map(side -> blocks.get(side).stream()
+                        .map(ComparedSystem.Block::perSecond)
+                        .toList())
                 .toList();
         List<List<Double>> cpuMillis = sides.stream()
-                .map(side -> blocks.get(side).stream().map(block -> 1e3 * block.cpuSeconds() / block.cases()).toList())
+                .map(side -> blocks.get(side).stream()
+                        .map(block -> 1e3 * block.cpuSeconds() / block.cases())
+                        .toList())
                 .toList();
         out.printf("%n%s: %d clients, %d pairs of %d s%n", title, clients, rounds, seconds);
         out.printf("%-18s %24s %24s%n", "", "cases/s", "CPU ms per case");
         for (int side = 0; side < sides.size(); side++) {
-            out.printf("%-18s %24s %24s%n", sides.get(side).system().name(), SampleSummary.of(rates.get(side)), SampleSummary.of(cpuMillis.get(side)));
+            out.printf(
+                    "%-18s %24s %24s%n",
+                    sides.get(side).system().name(),
+                    SampleSummary.of(rates.get(side)),
+                    SampleSummary.of(cpuMillis.get(side)));
         }
         out.printf(
                 "%-18s %24s %24s%n",

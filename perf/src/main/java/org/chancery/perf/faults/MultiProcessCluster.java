@@ -81,7 +81,8 @@ public final class MultiProcessCluster implements AutoCloseable {
     }
 
     /** Launches a cluster of another size on this machine. */
-    public static MultiProcessCluster launch(Path directory, int size, Program program) throws IOException, InterruptedException {
+    public static MultiProcessCluster launch(Path directory, int size, Program program)
+            throws IOException, InterruptedException {
         return launch(directory, size, Optional.empty(), Optional.empty(), program);
     }
 

@@ -1,7 +1,8 @@
 package org.chancery.engine.conformance;
-import java.util.stream.Stream;
+
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a model says about the rows that one of its elements needs.
@@ -11,7 +12,13 @@ import java.util.stream.Collectors;
  * @param loopVariable the variable that holds each instance's entry of a collection; empty if it has none
  * @param suppliedNames the words among which are the names of the variables that it may set, besides those of a form
  */
-public record ModelElement(boolean isUserTask, boolean isTimer, Set<String> groups, String form, String loopVariable, Set<String> suppliedNames) {
+public record ModelElement(
+        boolean isUserTask,
+        boolean isTimer,
+        Set<String> groups,
+        String form,
+        String loopVariable,
+        Set<String> suppliedNames) {
     static ModelElement of(ProcessModel model, ProcessNode node) {
         Set<String> groups = node.assignment().groups();
         return new ModelElement(
@@ -19,7 +26,9 @@ public record ModelElement(boolean isUserTask, boolean isTimer, Set<String> grou
                 node.isTriggeredBy(ProcessNode.Trigger.TIMER),
                 groups.stream().anyMatch(group -> group.contains("{")) ? Set.of() : groups,
                 node.assignment().form(),
- node.multiInstance().map(ProcessNode.MultiInstance::elementVariable).orElse(""),
+                node.multiInstance()
+                        .map(ProcessNode.MultiInstance::elementVariable)
+                        .orElse(""),
                 Stream.concat(
                                 model.sources().supplied().stream(),
                                 node.handlerCall().stream()

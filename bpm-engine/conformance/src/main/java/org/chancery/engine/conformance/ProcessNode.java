@@ -131,7 +131,7 @@ public record ProcessNode(
             String party,
             boolean awaitsParticipant,
             String standardActions,
- String form) {
+            String form) {
         static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of(), "", false, "", "");
 
         /** @param action its name in the property {@code standardActions} */

@@ -1,17 +1,12 @@
 package org.chancery.engine.account;
-import org.chancery.engine.spi.cases.OwnedRows;
-import org.chancery.ledger.MemberScope;
-import org.chancery.engine.api.Actor;
-import java.nio.charset.StandardCharsets;
-import org.chancery.ledger.Ledger;
-import java.security.GeneralSecurityException;
-import java.util.ArrayList;
-import org.chancery.engine.api.crypto.AesGcm;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -19,13 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.account.UserAccount.Credentials;
 import org.chancery.engine.api.account.UserAccount.Profile;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.privacy.PersonalFieldCipher;
 import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.MemberScope;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
 import tools.jackson.core.JacksonException;
@@ -86,6 +86,7 @@ final class AccountRepository {
     private final Ledger ledger;
     /** Several organisations may use one name. */
     private final Map<Long, List<String>> personsByAlias = new ConcurrentHashMap<>();
+
     private long indexedSequence;
 
     AccountRepository(SubjectKeyStore keys, Ledger ledger) {
@@ -126,7 +127,10 @@ final class AccountRepository {
     }
 
     List<String> findErasing(Connection connection) {
-        return Jdbc.strings(connection, "select PERSON_ from CH_ACCOUNT where STATE_ = ?" + OwnedRows.andDepartment(connection, DEPARTMENT), RowState.ERASING);
+        return Jdbc.strings(
+                connection,
+                "select PERSON_ from CH_ACCOUNT where STATE_ = ?" + OwnedRows.andDepartment(connection, DEPARTMENT),
+                RowState.ERASING);
     }
 
     boolean isErased(Connection connection, String personId) {
@@ -187,8 +191,13 @@ final class AccountRepository {
             changed = rowsAfter(connection, indexedSequence);
             for (AccountRow row : changed) {
                 decrypt(row)
-                        .ifPresent(account ->
-                                aliases(account).forEach(alias -> personsByAlias.merge(hash(alias), List.of(row.personId()), (known, added) -> Stream.concat(added.stream(), known.stream()).distinct().toList())));
+                        .ifPresent(account -> aliases(account)
+                                .forEach(alias -> personsByAlias.merge(
+                                        hash(alias),
+                                        List.of(row.personId()),
+                                        (known, added) -> Stream.concat(added.stream(), known.stream())
+                                                .distinct()
+                                                .toList())));
                 indexedSequence = row.sequence();
             }
         } while (changed.size() == INDEX_BATCH_SIZE);
@@ -242,7 +251,8 @@ final class AccountRepository {
         boolean managed =
                 !account.access().isCitizen() || account.pendingChange().isPresent();
         StoredAccount stored = memberScope().isShared()
-                ? new StoredAccount(account.with(NO_PROFILE).with(NO_CREDENTIALS), profile, sealCredentials(account), kept)
+                ? new StoredAccount(
+                        account.with(NO_PROFILE).with(NO_CREDENTIALS), profile, sealCredentials(account), kept)
                 : new StoredAccount(account.with(NO_PROFILE), profile, null, kept);
         write(
                 connection,
@@ -269,7 +279,9 @@ final class AccountRepository {
         }
         try {
             byte[] secret = ledger.consortium().orElseThrow().secret();
-            return JSON.readValue(AesGcm.decrypt(secret, credentialsContext(stored.account()), stored.credentials()), Credentials.class);
+            return JSON.readValue(
+                    AesGcm.decrypt(secret, credentialsContext(stored.account()), stored.credentials()),
+                    Credentials.class);
         } catch (GeneralSecurityException otherSecret) {
             return NO_CREDENTIALS;
         }
@@ -281,9 +293,11 @@ final class AccountRepository {
 
     /** Removes the account's data. The row stays, so that sequence numbers are never reused. */
     void clear(Connection connection, String personId, RowState state) {
-        String department = Jdbc.strings(connection, "select " + DEPARTMENT + " from CH_ACCOUNT where PERSON_ = ?", personId).stream()
-                .findFirst()
-                .orElse(Actor.PUBLIC);
+        String department =
+                Jdbc.strings(connection, "select " + DEPARTMENT + " from CH_ACCOUNT where PERSON_ = ?", personId)
+                        .stream()
+                        .findFirst()
+                        .orElse(Actor.PUBLIC);
         write(connection, personId, department, state, new byte[0]);
     }
 
@@ -299,7 +313,8 @@ final class AccountRepository {
         if (Jdbc.update(connection, update, values.toArray()) == 0) {
             Jdbc.update(
                     connection,
-                    "insert into CH_ACCOUNT (" + String.join(", ", columns) + ", PERSON_) values (" + "?, ".repeat(columns.size()) + "?)",
+                    "insert into CH_ACCOUNT (" + String.join(", ", columns) + ", PERSON_) values ("
+                            + "?, ".repeat(columns.size()) + "?)",
                     values.toArray());
         }
     }
@@ -308,7 +323,8 @@ final class AccountRepository {
         return Jdbc.query(
                 connection,
                 "select PERSON_, SEQUENCE_, CIPHERTEXT_, ORG_ from CH_ACCOUNT where " + condition,
-                row -> new AccountRow(row.getString(1), row.getLong(2), row.getBytes(3), Optional.ofNullable(row.getString(4))),
+                row -> new AccountRow(
+                        row.getString(1), row.getLong(2), row.getBytes(3), Optional.ofNullable(row.getString(4))),
                 value);
     }
 
@@ -316,7 +332,9 @@ final class AccountRepository {
     private Optional<UserAccount> decrypt(AccountRow row) {
         return decrypt(accountKeyId(row.personId()), row.ciphertext(), StoredAccount.class)
                 .filter(stored -> stored.account().personId().equals(row.personId())
-                        && row.department().stream().allMatch(code -> !memberScope().isShared() || code.equals(stored.account().access().organisation())))
+                        && row.department().stream()
+                                .allMatch(code -> !memberScope().isShared()
+                                        || code.equals(stored.account().access().organisation())))
                 .map(stored -> stored.account()
                         .with(readCredentials(stored))
                         .with(decrypt(row.personId(), stored.profile(), Profile.class)

@@ -1,5 +1,4 @@
 package org.chancery.engine.account;
-import org.chancery.ledger.Ledger;
 
 import java.sql.Connection;
 import java.time.Clock;
@@ -18,6 +17,7 @@ import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**

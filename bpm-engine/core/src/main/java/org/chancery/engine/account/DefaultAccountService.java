@@ -1,5 +1,4 @@
 package org.chancery.engine.account;
-import java.util.Comparator;
 
 import static org.chancery.engine.account.AccountTransactions.permit;
 import static org.chancery.engine.api.account.SecurityNotice.Type.ACCESS_CHANGED;
@@ -13,6 +12,7 @@ import static org.chancery.engine.api.account.SecurityNotice.Type.TOKEN_ADDED;
 import java.sql.Connection;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -140,8 +140,8 @@ public final class DefaultAccountService implements AccountService {
                 .filter(code -> !code.equals(Actor.PUBLIC))
                 .min(Comparator.naturalOrder())
                 .orElse("office");
-        UserAccount account =
-                newAccount(username, username, new Access(department, Set.of(Role.ADMINISTRATOR), Set.of(), ""), invited);
+        UserAccount account = newAccount(
+                username, username, new Access(department, Set.of(Role.ADMINISTRATOR), Set.of(), ""), invited);
         accounts.createKeys(List.of(account.personId()));
         transactions.exclusively(connection -> {
             permit(

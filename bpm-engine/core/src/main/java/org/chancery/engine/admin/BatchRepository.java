@@ -1,5 +1,4 @@
 package org.chancery.engine.admin;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -21,6 +20,7 @@ import org.chancery.engine.api.admin.ProcessAdminService.Item;
 import org.chancery.engine.api.admin.ProcessAdminService.Reason;
 import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import org.chancery.engine.api.admin.ProcessAdminService.State;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 
 /**
@@ -98,7 +98,9 @@ record BatchRepository(Connection connection) {
     }
 
     List<StoredBatch> findRunning() {
-        return query("where STATE_ = ?" + OwnedRows.andDepartment(connection, "CH_BATCH.ORG_") + " order by AT_", State.RUNNING);
+        return query(
+                "where STATE_ = ?" + OwnedRows.andDepartment(connection, "CH_BATCH.ORG_") + " order by AT_",
+                State.RUNNING);
     }
 
     List<StoredBatch> findBySubject(String subject, BatchAction action) {

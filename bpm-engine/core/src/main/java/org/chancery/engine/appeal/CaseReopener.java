@@ -1,7 +1,4 @@
 package org.chancery.engine.appeal;
-import org.chancery.engine.waiting.ExternalTaskStep;
-import org.chancery.engine.keyvalue.KeyValueRepository;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.util.List;
@@ -14,16 +11,19 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.documents.DefaultDocumentService;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.module.EngineComponents;
 import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.cases.WaitingStep;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.engine.waiting.ExternalTaskStep;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,10 +93,14 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
         link.ifPresent(found -> found.newCase().ifPresent(newCase -> {
             if (ownsOriginal) {
                 documents.copyApplicantDocuments(found.original(), newCase);
-                engine.transactions().run(connection -> !engine.ledger().memberScope().isShared()
-                        || new KeyValueRepository(connection).putIfAbsent(COPIED, newCase, step.appeal()));
+                engine.transactions()
+                        .run(connection -> !engine.ledger().memberScope().isShared()
+                                || new KeyValueRepository(connection).putIfAbsent(COPIED, newCase, step.appeal()));
             }
-            if (ownsOriginal || engine.transactions().run(connection -> new KeyValueRepository(connection).find(COPIED, newCase)).isPresent()) {
+            if (ownsOriginal
+                    || engine.transactions()
+                            .run(connection -> new KeyValueRepository(connection).find(COPIED, newCase))
+                            .isPresent()) {
                 withStep(step, template, WaitingStep::complete);
             }
         }));
@@ -116,7 +120,9 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
 
     private void withStep(OpenStep step, String template, Consumer<WaitingStep> action) {
         engine.transactions().runWithRetry(connection -> {
-            WaitingStep.find(connection, step.executionId(), template).filter(_ -> OwnedRows.ownsCase(connection, step.appeal())).ifPresent(action);
+            WaitingStep.find(connection, step.executionId(), template)
+                    .filter(_ -> OwnedRows.ownsCase(connection, step.appeal()))
+                    .ifPresent(action);
             return step;
         });
     }
@@ -141,8 +147,8 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
         }
         Map<String, Object> values = input.validateWithoutDocuments(form, answers.values());
         if (!ownsOriginal) {
- return;
- }
+            return;
+        }
         Function<Connection, String> start = engine.cases()
                 .starter()
                 .prepareOpening(

@@ -1,5 +1,4 @@
 package org.chancery.engine.archive;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,6 +19,7 @@ import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.engine.spi.cases.CaseTable;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -138,7 +138,8 @@ public final class CaseArchiver implements Runnable {
         return Jdbc.query(
                 connection,
                 "select NUMBER_, ROOT_ID_, ENDED_AT_ from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ <= ?"
-                        + OwnedRows.andCase(connection, "c.NUMBER_") + NOTHING_PENDING + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit ?",
+                        + OwnedRows.andCase(connection, "c.NUMBER_") + NOTHING_PENDING
+                        + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit ?",
                 row -> new EndedCase(row.getString(1), row.getString(2), row.getLong(3)),
                 position.endedAt(),
                 due,

@@ -151,7 +151,10 @@ final class HistoricCaseReader {
     private static List<PersonalFieldRepository.EncryptedRow> personalFields(CaseEntity historic, HistoricRowSet rows) {
         return rows.select("CH_FIELD", "CASE_NUMBER_", historic.number())
                 .map(row -> new PersonalFieldRepository.EncryptedRow(
-                        row.text("FIELD_"), row.text("PERSON_ID_"), (byte[]) row.value("CIPHERTEXT_"), row.text("COMMITMENT_")))
+                        row.text("FIELD_"),
+                        row.text("PERSON_ID_"),
+                        (byte[]) row.value("CIPHERTEXT_"),
+                        row.text("COMMITMENT_")))
                 .toList();
     }
 }

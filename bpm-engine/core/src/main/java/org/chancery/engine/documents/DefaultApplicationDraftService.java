@@ -1,5 +1,4 @@
 package org.chancery.engine.documents;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -14,6 +13,7 @@ import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.cases.ApplicationDraftService;
 import org.chancery.engine.api.identity.CommandIdContext;
 import org.chancery.engine.api.workbench.DraftService.Draft;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.privacy.JointSubjectKey;
@@ -105,7 +105,8 @@ public final class DefaultApplicationDraftService implements ApplicationDraftSer
         List<String> keyIds = context.transactions()
                 .run(connection -> Jdbc.strings(
                         connection,
-                        "select KEY_ID_ from CH_APPLICATION_DRAFT where EXPIRES_AT_ < ?" + OwnedRows.andPerson(connection, "CH_APPLICATION_DRAFT.PERSON_ID_") + " limit ?",
+                        "select KEY_ID_ from CH_APPLICATION_DRAFT where EXPIRES_AT_ < ?"
+                                + OwnedRows.andPerson(connection, "CH_APPLICATION_DRAFT.PERSON_ID_") + " limit ?",
                         context.clock().instant().truncatedTo(ChronoUnit.HOURS),
                         SubjectKeyStore.MAX_BATCH_SIZE));
         if (!keyIds.isEmpty()) {

@@ -115,7 +115,8 @@ record DocumentContext(
     /** Runs a transaction as the actor. If it changes anything, its record gets this id. */
     void runAs(Actor actor, UUID id, Consumer<Connection> change) {
         CommandIdContext.runWith(id, () -> {
-            if (actor.personId().equals(Actor.NO_APPLICANT)) { // the engine copies it, and no organisation has such a user
+            if (actor.personId()
+                    .equals(Actor.NO_APPLICANT)) { // the engine copies it, and no organisation has such a user
                 return transactions.runWithRetry(connection -> {
                     change.accept(connection);
                     return id;

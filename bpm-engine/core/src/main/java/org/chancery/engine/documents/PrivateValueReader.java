@@ -117,8 +117,12 @@ public final class PrivateValueReader {
         Set<String> unknown = new HashSet<>();
         images(part, "CH_FIELD").filter(row -> row.key()[0].equals(number)).forEach(row -> {
             String name = (String) row.key()[1];
-            data.rows().put(name, new EncryptedRow(name, (String) row.value("PERSON_ID_"), (byte[])
-                    row.value("CIPHERTEXT_"), (String) row.value("COMMITMENT_")));
+            data.rows()
+                    .put(
+                            name,
+                            new EncryptedRow(
+                                    name, (String) row.value("PERSON_ID_"), (byte[]) row.value("CIPHERTEXT_"), (String)
+                                            row.value("COMMITMENT_")));
             if (transitions.stream()
                     .noneMatch(step -> step.type().equals("entered")
                             && step.members().path("set").has(name))) {

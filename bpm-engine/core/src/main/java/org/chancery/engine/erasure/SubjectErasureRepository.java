@@ -1,5 +1,4 @@
 package org.chancery.engine.erasure;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,6 +13,7 @@ import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
 import org.chancery.engine.api.erasure.ErasureService.State;
 import org.chancery.engine.api.erasure.SubjectErasure;
 import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.SubjectKeyStore;
 

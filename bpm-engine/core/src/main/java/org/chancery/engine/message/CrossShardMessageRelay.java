@@ -1,5 +1,4 @@
 package org.chancery.engine.message;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.Leaf;

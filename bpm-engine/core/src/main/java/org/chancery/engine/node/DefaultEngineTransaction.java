@@ -1,5 +1,4 @@
 package org.chancery.engine.node;
-import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.util.List;
@@ -39,6 +38,7 @@ import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.task.ActorAuthority;
 import org.chancery.engine.task.OwnCaseCheck;
 import org.chancery.engine.waiting.ExternalTaskStep;
+import org.chancery.ledger.MemberScope;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Gives modules the engine's repositories, on one connection. */
@@ -46,7 +46,9 @@ record DefaultEngineTransaction(Connection connection) implements EngineTransact
 
     @Override
     public MemberScope memberScope() {
-        return GateTransaction.of(connection).map(own -> own.gate().memberScope()).orElse(MemberScope.ALL);
+        return GateTransaction.of(connection)
+                .map(own -> own.gate().memberScope())
+                .orElse(MemberScope.ALL);
     }
 
     @Override

@@ -277,7 +277,7 @@ public final class EngineBootstrap {
         engine.setCustomSessionFactories(List.of(
                 TaskAuthorizationSession.factory(shard, config.clock()),
                 AuthorizedExternalTaskSelector.factory(),
- OwnedJobSelector.factory(),
+                OwnedJobSelector.factory(),
                 AccountContactSession.factory(shard, config.channels()),
                 PersonalValueSession.factory(
                         keys, () -> shard.replica().models().files())));
@@ -349,7 +349,9 @@ public final class EngineBootstrap {
                 new MemberTimeRecorder(transactions, ledger, config.clock()),
                 ModuleContext.onLeader(ledger, upgrades),
                 () -> erasureExecutor.resume(ledger),
-                shard.isMain() ? ModuleContext.onLeader(ledger, new GroupKeyRotationRecorder(transactions, ledger)) : shard::replicateModels,
+                shard.isMain()
+                        ? ModuleContext.onLeader(ledger, new GroupKeyRotationRecorder(transactions, ledger))
+                        : shard::replicateModels,
                 shard.isMain() ? deployer::deployDue : () -> {},
                 deployer.newMigrationTask(),
                 ModuleContext.onLeader(ledger, new StateHashRecorder(transactions, latestStateHash)),

@@ -1,7 +1,4 @@
 package org.chancery.engine.node;
-import org.chancery.engine.signing.CommandServiceFinder;
-import org.chancery.engine.cluster.CommandRouter;
-import org.chancery.engine.cluster.RecordSubmission;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;
@@ -35,10 +32,12 @@ import org.chancery.engine.api.node.EngineServices;
 import org.chancery.engine.api.node.NodeWorkload;
 import org.chancery.engine.archive.ArchiveScheduler;
 import org.chancery.engine.archive.HistoryQueryExecutor;
+import org.chancery.engine.cluster.CommandRouter;
 import org.chancery.engine.cluster.CommandSigner;
 import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.engine.cluster.PeerModelSource;
 import org.chancery.engine.cluster.ReadBarrier;
+import org.chancery.engine.cluster.RecordSubmission;
 import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceRegistry;
@@ -72,6 +71,7 @@ import org.chancery.engine.recovery.SnapshotBootstrap;
 import org.chancery.engine.recovery.WorkloadQuery;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
+import org.chancery.engine.signing.CommandServiceFinder;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
 import org.chancery.engine.spi.privacy.EngineSubjectKeyStore;
 import org.chancery.engine.spi.privacy.PublicReasonFormat;
@@ -149,7 +149,9 @@ public final class EngineNode implements Engine {
                     bootstrap.open(settings, ledger, gate::readPrivatePart, checkers::result, this::latestStateHash);
             cleanup = this::closeEngine;
             EngineCacheInvalidator caches = new EngineCacheInvalidator(settings);
- services = ledger.messaging().map(members -> joinCluster(members, new CommandTransactionRunner(settings), caches)).orElseGet(components::services);
+            services = ledger.messaging()
+                    .map(members -> joinCluster(members, new CommandTransactionRunner(settings), caches))
+                    .orElseGet(components::services);
             readBarrier = ledger.messaging()
                     .map(members -> new ReadBarrier(
                             members, gate::isOpen, () -> ledger.head().size(), recovery::awaitApplied));
@@ -297,7 +299,8 @@ public final class EngineNode implements Engine {
     }
 
     /** Returns services that answer queries locally and forward commands to the leader. */
-    private EngineServices joinCluster(ClusterMessaging members, TransactionRunner transactions, EngineCacheInvalidator caches) {
+    private EngineServices joinCluster(
+            ClusterMessaging members, TransactionRunner transactions, EngineCacheInvalidator caches) {
         gate.setSubmitter(new RecordSubmission(ledger, gate, database, caches::onReplayed));
         CommandServiceFinder finder = new CommandServiceFinder(transactions);
         CommandRouter router = new CommandRouter(ledger, finder::findService, finder::findDepartment);

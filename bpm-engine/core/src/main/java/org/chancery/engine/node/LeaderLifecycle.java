@@ -1,9 +1,9 @@
 package org.chancery.engine.node;
-import org.chancery.engine.gate.CommitGate;
 
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.recovery.EngineCacheInvalidator;
 import org.chancery.engine.recovery.RecoveryCoordinator;
 import org.operaton.bpm.engine.impl.jobexecutor.JobExecutor;
@@ -34,8 +34,8 @@ public record LeaderLifecycle(
     @Override
     public void onOpened() {
         if (gate.isOpen()) {
- deployer.deployOnceAsync();
-}
+            deployer.deployOnceAsync();
+        }
         jobs.ifPresent(JobExecutor::start);
         leaderTasks.onGateOpened();
     }

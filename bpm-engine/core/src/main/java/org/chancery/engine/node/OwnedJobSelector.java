@@ -1,11 +1,12 @@
 package org.chancery.engine.node;
-import org.chancery.engine.spi.sql.Jdbc;
-import java.util.Set;
-import org.chancery.engine.spi.cases.EngineTransaction;
+
 import java.sql.Connection;
-import org.chancery.engine.operaton.CommandTransactionRunner;
-import org.chancery.engine.spi.cases.OwnedRows;
 import java.util.List;
+import java.util.Set;
+import org.chancery.engine.operaton.CommandTransactionRunner;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.OwnedRows;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.operaton.bpm.engine.impl.Page;
 import org.operaton.bpm.engine.impl.interceptor.Session;
 import org.operaton.bpm.engine.impl.interceptor.SessionFactory;
@@ -40,9 +41,13 @@ final class OwnedJobSelector extends JobManager {
         for (int size = limit; ; size *= 4) {
             List<AcquirableJobEntity> due = super.findNextJobsToExecute(new Page(0, size));
             Object[] ids = {due.stream().map(AcquirableJobEntity::getId).toArray(String[]::new)};
-            Set<String> own = Set.copyOf(Jdbc.strings(connection, "select ID_ from ACT_RU_JOB where ID_ = any(?)" + owned, ids));
+            Set<String> own =
+                    Set.copyOf(Jdbc.strings(connection, "select ID_ from ACT_RU_JOB where ID_ = any(?)" + owned, ids));
             if (own.size() >= limit || due.size() < size) {
-                return due.stream().filter(job -> own.contains(job.getId())).limit(limit).toList();
+                return due.stream()
+                        .filter(job -> own.contains(job.getId()))
+                        .limit(limit)
+                        .toList();
             }
         }
     }

@@ -1,10 +1,11 @@
 package org.chancery.engine.node;
+
 import org.chancery.engine.api.EngineException;
-import org.chancery.ledger.MemberRoster;
 import org.chancery.engine.module.EngineComponents;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import org.chancery.engine.sla.CalendarRecorder;
+import org.chancery.ledger.MemberRoster;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A background task that records this node's calendar on a shared ledger. It tries once under each roster, and logs the
@@ -22,10 +23,13 @@ final class SharedCalendarRecorder implements Runnable {
 
     @Override
     public void run() {
-        int roster = engine.ledger().memberScope().shared().map(MemberRoster::number).orElse(0);
+        int roster =
+                engine.ledger().memberScope().shared().map(MemberRoster::number).orElse(0);
         if (roster > triedRoster) {
             try {
-                engine.config().businessCalendar().ifPresent(new CalendarRecorder(engine.transactions(), engine.clock())::recordAll);
+                engine.config()
+                        .businessCalendar()
+                        .ifPresent(new CalendarRecorder(engine.transactions(), engine.clock())::recordAll);
             } catch (EngineException.NotPermitted refused) {
                 LOG.warn("This node's calendar is not recorded until the roster approves it: {}", refused.details());
             }

@@ -1,5 +1,4 @@
 package org.chancery.engine.notification;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.engine.api.notification.NotificationService.DeliveryStatus;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 
 /** Accesses {@code CH_NOTIFICATION_OUTBOX}, which has one row per notification and channel and never contains addresses. */
@@ -51,7 +51,8 @@ record NotificationOutboxRepository(Connection connection) {
     List<Item> findDue(String channel, Instant now, int limit) {
         return Jdbc.query(
                 connection,
-                "select CASE_NUMBER_, NUMBER_, ATTEMPTS_ from CH_NOTIFICATION_OUTBOX where NEXT_AT_ > 0 and NEXT_AT_ <= ?" + OwnedRows.andCase(connection, "CASE_NUMBER_")
+                "select CASE_NUMBER_, NUMBER_, ATTEMPTS_ from CH_NOTIFICATION_OUTBOX where NEXT_AT_ > 0 and NEXT_AT_ <= ?"
+                        + OwnedRows.andCase(connection, "CASE_NUMBER_")
                         + " and CHANNEL_ = ? order by NEXT_AT_ fetch first ? rows only",
                 row -> new Item(row.getString(1), row.getInt(2), channel, row.getInt(3)),
                 now,

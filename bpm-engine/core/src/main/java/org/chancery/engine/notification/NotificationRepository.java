@@ -1,5 +1,4 @@
 package org.chancery.engine.notification;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -18,6 +17,7 @@ import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 
 /** Accesses {@code CH_NOTIFICATION}. Callers must lock the case before adding a notification, so that numbers are unique. */
@@ -204,7 +204,8 @@ record NotificationRepository(Connection connection) {
     List<String> findCasesToRemind(Instant now, int limit) {
         return Jdbc.strings(
                 connection,
-                "select CASE_NUMBER_ from CH_NOTIFICATION where REMIND_AT_ > 0 and REMIND_AT_ <= ?" + OwnedRows.andCase(connection, "CASE_NUMBER_")
+                "select CASE_NUMBER_ from CH_NOTIFICATION where REMIND_AT_ > 0 and REMIND_AT_ <= ?"
+                        + OwnedRows.andCase(connection, "CASE_NUMBER_")
                         + " order by REMIND_AT_ fetch first ? rows only",
                 now,
                 limit);
@@ -256,8 +257,8 @@ record NotificationRepository(Connection connection) {
     List<String> findOverdueCases(Instant now, int limit) {
         return Jdbc.strings(
                 connection,
-                "select CASE_NUMBER_ from CH_NOTIFICATION where WATCH_AT_ > 0 and WATCH_AT_ < ?" + OwnedRows.andCase(connection, "CASE_NUMBER_")
-                        + " order by WATCH_AT_ fetch first ? rows only",
+                "select CASE_NUMBER_ from CH_NOTIFICATION where WATCH_AT_ > 0 and WATCH_AT_ < ?"
+                        + OwnedRows.andCase(connection, "CASE_NUMBER_") + " order by WATCH_AT_ fetch first ? rows only",
                 now,
                 limit);
     }

@@ -1,5 +1,4 @@
 package org.chancery.engine.persistence;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -17,6 +16,7 @@ import org.chancery.engine.api.erasure.ErasureService.HoldKind;
 import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
 import org.chancery.engine.api.erasure.ErasureService.State;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 
 /**
@@ -110,7 +110,9 @@ public record ErasureRepository(Connection connection) {
 
     /** Returns the erasures that are confirmed but not executed, or not yet purged on every voter. */
     public List<Erasure> findUnfinished() {
-        return findWhere(UNFINISHED).stream().filter(erasure -> OwnedRows.ownsCase(connection, erasure.caseNumber())).toList();
+        return findWhere(UNFINISHED).stream()
+                .filter(erasure -> OwnedRows.ownsCase(connection, erasure.caseNumber()))
+                .toList();
     }
 
     /** Returns the person's confirmed or executed erasures across all cases. */

@@ -184,7 +184,8 @@ public record PersonalFieldRepository(Connection connection, SubjectKeyStore key
 
     private static Decrypted decrypt(String caseNumber, EncryptedRow row, SubjectKeyStore keys) {
         Optional<String> value = keys.find(row.personId())
-                .flatMap(key -> PersonalFieldCipher.decryptCommitted(key, caseNumber, row.field(), row.ciphertext(), row.commitment()));
+                .flatMap(key -> PersonalFieldCipher.decryptCommitted(
+                        key, caseNumber, row.field(), row.ciphertext(), row.commitment()));
         return new Decrypted(value, value.isEmpty() && keys.isErased(row.personId()), Collections.emptySortedMap());
     }
 

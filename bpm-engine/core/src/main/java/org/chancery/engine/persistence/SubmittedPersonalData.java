@@ -115,8 +115,7 @@ public final class SubmittedPersonalData {
     }
 
     /** Returns whether a row of {@code CH_FIELD} holds the submitted value of this name, under its subject's key. */
-    public boolean isStoredIn(
-            String caseNumber, PersonalFieldRepository.EncryptedRow row, SubjectKeyStore keys) {
+    public boolean isStoredIn(String caseNumber, PersonalFieldRepository.EncryptedRow row, SubjectKeyStore keys) {
         return entries.stream()
                 .filter(entry ->
                         entry.name().equals(row.field()) && entry.person().equals(row.personId()))

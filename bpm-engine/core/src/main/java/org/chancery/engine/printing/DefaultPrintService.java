@@ -1,5 +1,4 @@
 package org.chancery.engine.printing;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -24,6 +23,7 @@ import org.chancery.engine.fonts.FontIncidentStore;
 import org.chancery.engine.fonts.FontIncidentStore.Incident;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.privacy.JointSubjectKey;

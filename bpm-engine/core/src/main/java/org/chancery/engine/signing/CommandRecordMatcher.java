@@ -96,9 +96,7 @@ public record CommandRecordMatcher(
             matchApplication(command, record, newCases.getFirst());
             return;
         }
-        require(
-                newCases.stream().noneMatch(salt -> isApplication(record, salt)),
-                "it opens a case");
+        require(newCases.stream().noneMatch(salt -> isApplication(record, salt)), "it opens a case");
         Optional<CaseEntity> file = transactions.run(connection -> CommandServiceFinder.findCase(connection, command));
         Actor user = command.actor().orElseThrow();
         Actor acting = file.map(found -> transactions.run(connection -> mandates.resolve(connection, user, found)))

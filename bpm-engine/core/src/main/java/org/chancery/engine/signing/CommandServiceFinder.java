@@ -1,15 +1,16 @@
 package org.chancery.engine.signing;
+
+import java.lang.reflect.Parameter;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
 import org.chancery.engine.api.RouteByCase;
 import org.chancery.engine.api.RouteById;
-import org.chancery.engine.mandate.MandateInterceptor;
-import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.engine.command.ServiceCall;
-import java.util.Optional;
-import java.util.List;
-import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.mandate.MandateInterceptor;
 import org.chancery.engine.spi.cases.CaseEntity;
-import java.sql.Connection;
-import java.lang.reflect.Parameter;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.sql.TransactionRunner;
 
 /** Finds the service whose case a command opens or concerns. On a shared ledger, that service's owner executes it. */
 public record CommandServiceFinder(TransactionRunner transactions) {
@@ -33,7 +34,8 @@ public record CommandServiceFinder(TransactionRunner transactions) {
 
     /** Returns the department of a member of staff. */
     public Optional<String> findDepartment(String personId) {
-        return transactions.run(connection -> EngineTransaction.of(connection).findStaff(personId))
+        return transactions
+                .run(connection -> EngineTransaction.of(connection).findStaff(personId))
                 .map(member -> member.account().organisation());
     }
 }

@@ -119,7 +119,8 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
                 && row.value("COMMITMENT_") instanceof String commitment
                 && personal.isStoredIn(
                         caseNumber(),
-                        new PersonalFieldRepository.EncryptedRow((String) row.key()[1], subject, ciphertext, commitment),
+                        new PersonalFieldRepository.EncryptedRow(
+                                (String) row.key()[1], subject, ciphertext, commitment),
                         keys);
     }
 

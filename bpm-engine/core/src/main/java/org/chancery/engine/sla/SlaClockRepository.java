@@ -1,5 +1,4 @@
 package org.chancery.engine.sla;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -18,6 +17,7 @@ import org.chancery.engine.api.sla.SlaPolicy;
 import org.chancery.engine.api.sla.SlaService.Limit;
 import org.chancery.engine.api.sla.SlaService.Pause;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 
 /** Accesses {@code CH_CLOCK} and the clock columns of {@code CH_CASE} that lists read. */
@@ -53,8 +53,8 @@ record SlaClockRepository(Connection connection) {
     List<String> findDue(Instant now, int limit) {
         return Jdbc.strings(
                 connection,
-                "select CASE_NUMBER_ from CH_CLOCK where NEXT_AT_ >= 0 and NEXT_AT_ < ?" + OwnedRows.andCase(connection, "CASE_NUMBER_")
- + " order by NEXT_AT_ fetch first ? rows only",
+                "select CASE_NUMBER_ from CH_CLOCK where NEXT_AT_ >= 0 and NEXT_AT_ < ?"
+                        + OwnedRows.andCase(connection, "CASE_NUMBER_") + " order by NEXT_AT_ fetch first ? rows only",
                 now,
                 limit);
     }

@@ -1,15 +1,15 @@
 package org.chancery.engine.task;
-import java.sql.Connection;
-import org.chancery.engine.spi.sql.Jdbc;
-import org.chancery.engine.operaton.CommandTransactionRunner;
-import org.chancery.engine.spi.cases.OwnedRows;
 
+import java.sql.Connection;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.operaton.CommandTransactionRunner;
+import org.chancery.engine.spi.cases.OwnedRows;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.operaton.bpm.engine.impl.QueryOrderingProperty;
 import org.operaton.bpm.engine.impl.externaltask.TopicFetchInstruction;
 import org.operaton.bpm.engine.impl.interceptor.Session;
@@ -64,6 +64,7 @@ public final class AuthorizedExternalTaskSelector extends ExternalTaskManager {
     private static boolean isOwned(ExternalTaskEntity task) {
         Connection connection = CommandTransactionRunner.connection();
         String owned = OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_");
-        return owned.isEmpty() || Jdbc.exists(connection, "select 1 from ACT_RU_EXT_TASK t where t.ID_ = ?" + owned, task.getId());
+        return owned.isEmpty()
+                || Jdbc.exists(connection, "select 1 from ACT_RU_EXT_TASK t where t.ID_ = ?" + owned, task.getId());
     }
 }

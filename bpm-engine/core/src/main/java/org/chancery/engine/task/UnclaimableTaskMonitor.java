@@ -1,5 +1,4 @@
 package org.chancery.engine.task;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.Timestamp;
@@ -9,6 +8,7 @@ import java.util.List;
 import org.chancery.engine.api.account.OrganisationService.Member;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.organisation.TaskAssignment;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.operaton.bpm.engine.RuntimeService;
@@ -46,13 +46,15 @@ public final class UnclaimableTaskMonitor implements Runnable {
         transactions.run(connection -> {
             List<Row> incidents = page(
                     connection,
-                    "select ID_, CONFIGURATION_ from ACT_RU_INCIDENT where ID_ > ? and INCIDENT_TYPE_ = ? and ID_ = ROOT_CAUSE_INCIDENT_ID_" + OwnedRows.andProcessInstance(connection, "ACT_RU_INCIDENT.PROC_INST_ID_"),
+                    "select ID_, CONFIGURATION_ from ACT_RU_INCIDENT where ID_ > ? and INCIDENT_TYPE_ = ? and ID_ = ROOT_CAUSE_INCIDENT_ID_"
+                            + OwnedRows.andProcessInstance(connection, "ACT_RU_INCIDENT.PROC_INST_ID_"),
                     lastIncident,
                     INCIDENT);
             List<Row> tasks = page(
                     connection,
                     "select ID_, EXECUTION_ID_ from ACT_RU_TASK t where ID_ > ? and CREATE_TIME_ <= ?"
-                            + " and not exists (select 1 from ACT_RU_INCIDENT i where i.CONFIGURATION_ = t.ID_)" + OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_"),
+                            + " and not exists (select 1 from ACT_RU_INCIDENT i where i.CONFIGURATION_ = t.ID_)"
+                            + OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_"),
                     lastTask,
                     Timestamp.from(clock.instant().minus(MIN_AGE)));
             lastIncident = incidents.size() < PAGE ? "" : incidents.getLast().id();

@@ -1,5 +1,4 @@
 package org.chancery.engine.waiting;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.cases.WaitingStep;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -26,12 +26,16 @@ public record ExternalTaskStep(String executionId, String caseNumber, String roo
 
     public static List<WaitingStep> findAll(Connection connection, String template) {
         return Jdbc.query(
-                connection, QUERY + "t.TOPIC_NAME_ = ?" + OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_"), ExternalTaskStep::read, WaitingStepBehavior.topic(template));
+                connection,
+                QUERY + "t.TOPIC_NAME_ = ?" + OwnedRows.andProcessInstance(connection, "t.PROC_INST_ID_"),
+                ExternalTaskStep::read,
+                WaitingStepBehavior.topic(template));
     }
 
     /** Like {@link #findAll}, but on a shared ledger also the steps of other organisations' cases. */
     public static List<WaitingStep> findOfAllMembers(Connection connection, String template) {
-        return Jdbc.query(connection, QUERY + "t.TOPIC_NAME_ = ?", ExternalTaskStep::read, WaitingStepBehavior.topic(template));
+        return Jdbc.query(
+                connection, QUERY + "t.TOPIC_NAME_ = ?", ExternalTaskStep::read, WaitingStepBehavior.topic(template));
     }
 
     /** Returns empty if the step has ended. */

@@ -1,18 +1,19 @@
 package org.chancery.engine.cluster;
-import java.util.Set;
-import org.chancery.engine.api.Actor;
-import org.chancery.ledger.Ledger;
-import java.util.function.Function;
-import java.util.Optional;
-import org.chancery.engine.command.ServiceCall;
-import org.chancery.ledger.ClusterMessaging;
-import java.util.stream.Collectors;
-import org.chancery.ledger.MemberScope;
-import java.util.List;
-import java.util.ArrayList;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.Command;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.MemberScope;
+
 /**
  * Decides which organisation of a shared ledger executes a command. A command about a case goes to the owner of its
  * service, and any other stays with its user's organisation. Thread-safe.
@@ -37,12 +38,15 @@ public record CommandRouter(
         if (!scope.isShared() || executorOf(call) == Command.Executor.LEADER) {
             return Optional.empty();
         }
-        if (call.actor().filter(user -> !scope.ownsDepartment(user.organisation())).isPresent()) {
+        if (call.actor()
+                .filter(user -> !scope.ownsDepartment(user.organisation()))
+                .isPresent()) {
             throw CommandSigner.otherMember();
         }
         return call.actor()
                 .flatMap(_ -> findService(call))
-                .map(service -> scope.shared().orElseThrow().ownerOfService(service).node())
+                .map(service ->
+                        scope.shared().orElseThrow().ownerOfService(service).node())
                 .or(() -> Optional.of(scope.node()));
     }
 
@@ -60,7 +64,8 @@ public record CommandRouter(
         if (needsLeader && call.actor().isEmpty()) {
             return call;
         }
-        Actor user = call.actor().filter(actor -> belongsToSender(actor, scope)).orElseThrow(CommandSigner::otherMember);
+        Actor user =
+                call.actor().filter(actor -> belongsToSender(actor, scope)).orElseThrow(CommandSigner::otherMember);
         if (needsLeader) {
             return call;
         }
@@ -83,7 +88,10 @@ public record CommandRouter(
     private boolean belongsToSender(Actor user, MemberScope scope) {
         MemberScope sender = new MemberScope(scope.shared(), ClusterMessaging.SENDER.orElse(""));
         return sender.ownsDepartment(user.organisation())
-                && departments.apply(user.personId()).map(sender::ownsDepartment).orElse(true);
+                && departments
+                        .apply(user.personId())
+                        .map(sender::ownsDepartment)
+                        .orElse(true);
     }
 
     private static Actor toGuest(Actor user) {

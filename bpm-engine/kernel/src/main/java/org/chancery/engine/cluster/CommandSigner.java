@@ -65,8 +65,9 @@ public final class CommandSigner implements RecordSigner {
 
     @Override
     public Map<Role, MemberSignature> sign(Optional<Actor> actor, Supplier<UnsignedRecord> unsigned) {
-        Optional<MemberRoster> inForce =
-                ledger.consortium().flatMap(Consortium::roster).filter(roster -> roster.isShared() || actor.isPresent());
+        Optional<MemberRoster> inForce = ledger.consortium()
+                .flatMap(Consortium::roster)
+                .filter(roster -> roster.isShared() || actor.isPresent());
         if (inForce.isEmpty()) {
             return Map.of();
         }
@@ -74,14 +75,19 @@ public final class CommandSigner implements RecordSigner {
         Consortium consortium = ledger.consortium().orElseThrow();
         MemberRoster.Member own = roster.findByNode(consortium.node()).orElseThrow(CommandSigner::notSigned);
         Optional<MemberRoster.Member> users = actor.map(user -> roster.findByDepartment(user.organisation())
-                .orElseThrow(() -> new NotPermitted("consortium.no-member", Map.of("department", user.organisation()))));
+                .orElseThrow(
+                        () -> new NotPermitted("consortium.no-member", Map.of("department", user.organisation()))));
         UnsignedRecord record = unsigned.get();
         MemberSignature signature = consortium.sign(record.claims(roster.log(), own.name()));
         if (users.isEmpty()) {
             return Map.of(Role.EXECUTOR, signature);
         }
         if (!users.get().equals(own)) {
-            return Map.of(Role.EXECUTOR, signature, Role.USER, requestSignature(users.get().node(), record));
+            return Map.of(
+                    Role.EXECUTOR,
+                    signature,
+                    Role.USER,
+                    requestSignature(users.get().node(), record));
         }
         if (roster.isShared() && FORWARDED.isBound()) {
             throw otherMember();

@@ -43,7 +43,13 @@ final class IdempotentCommandExecutor {
      * @param open whether this node can currently write
      * @param catchUp applies everything that the leader has committed; false on timeout
      */
-    IdempotentCommandExecutor(ServiceRegistry registry, ServiceInvoker next, Ledger ledger, BooleanSupplier open, CommandRouter router, BooleanSupplier catchUp) {
+    IdempotentCommandExecutor(
+            ServiceRegistry registry,
+            ServiceInvoker next,
+            Ledger ledger,
+            BooleanSupplier open,
+            CommandRouter router,
+            BooleanSupplier catchUp) {
         this.router = router;
         this.catchUp = catchUp;
         this.registry = registry;
@@ -150,7 +156,8 @@ final class IdempotentCommandExecutor {
      * leader.
      */
     private boolean sawCurrentState(UUID id) {
-        return isRecorded(id) || isSubmitting()
+        return isRecorded(id)
+                || isSubmitting()
                 || ledger.messaging().map(ClusterMessaging::confirmLeadership).orElse(true);
     }
 

@@ -96,7 +96,8 @@ public final class LeaderForwarder implements ServiceInvoker {
             ClusterMessaging members,
             BooleanSupplier open,
             Replay replay,
-            CommandSigner signer, CommandRouter router) {
+            CommandSigner signer,
+            CommandRouter router) {
         this.router = router;
         this.ledger = ledger;
         this.signer = signer;
@@ -117,7 +118,9 @@ public final class LeaderForwarder implements ServiceInvoker {
             return next.invoke(call);
         }
         Optional<AtMostOnceService> service = command.map(Command::value).flatMap(registry::findAtMostOnceService);
-        return service.isPresent() ? executeAtMostOnce(call, command.get(), service.get()) : execute(call, command.get());
+        return service.isPresent()
+                ? executeAtMostOnce(call, command.get(), service.get())
+                : execute(call, command.get());
     }
 
     /**
@@ -218,7 +221,8 @@ public final class LeaderForwarder implements ServiceInvoker {
         return ledger.memberScope()
                 .shared()
                 .flatMap(roster -> roster.findByNode(node))
-                .map(other -> signer.whilePending(id, call, other, () -> members.requestAsSelf(node, topic, request, timeout)))
+                .map(other -> signer.whilePending(
+                        id, call, other, () -> members.requestAsSelf(node, topic, request, timeout)))
                 .orElseGet(() -> members.request(node, topic, request, timeout));
     }
 

@@ -1,26 +1,27 @@
 package org.chancery.engine.cluster;
-import java.util.Set;
-import org.chancery.ledger.LedgerEntry;
-import java.sql.SQLException;
-import org.slf4j.Logger;
-import java.util.UUID;
-import org.chancery.engine.api.EngineException;
-import org.chancery.ledger.ClusterMessaging;
-import java.time.Duration;
-import java.sql.Connection;
-import java.util.Arrays;
-import org.chancery.engine.spi.sql.CommitRejectedException;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
-import java.util.concurrent.locks.LockSupport;
+
 import java.nio.ByteBuffer;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.ledger.Ledger;
-import org.chancery.ledger.LedgerException;
-import javax.sql.DataSource;
-import org.chancery.ledger.AppendResult;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.spi.sql.CommitRejectedException;
+import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.LedgerException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries the records that a standby of a shared ledger has executed to the leader, which orders them. The standby
@@ -112,7 +113,9 @@ public final class RecordSubmission implements CommitGate.RecordSubmitter {
             return CommandCodec.encode(new CommandCodec.Response(null, 0));
         } catch (SQLException | RuntimeException e) {
             return CommandCodec.encode(CommitRejectedException.findReason(e).orElseGet(() -> {
-                LOG.warn("A record of another organisation could not be committed: {}", e.getClass().getSimpleName());
+                LOG.warn(
+                        "A record of another organisation could not be committed: {}",
+                        e.getClass().getSimpleName());
                 return new EngineException.UnknownOutcome(id, e);
             }));
         }

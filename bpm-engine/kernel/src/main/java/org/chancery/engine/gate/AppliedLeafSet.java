@@ -1,12 +1,12 @@
 package org.chancery.engine.gate;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.TimeUnit;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The leaves applied to the database: all leaves below a watermark, plus some above it, because commits may complete

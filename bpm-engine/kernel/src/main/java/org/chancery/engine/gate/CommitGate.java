@@ -1,12 +1,4 @@
 package org.chancery.engine.gate;
-import java.util.Set;
-import java.util.function.LongSupplier;
-import org.chancery.engine.rowimage.RowImageApplier;
-import org.chancery.engine.api.json.JsonCodec;
-import java.util.stream.Collectors;
-import org.operaton.bpm.engine.OptimisticLockingException;
-import org.chancery.ledger.MemberScope;
-import org.chancery.ledger.Violation;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,23 +7,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.identity.CommandIdContext;
 import org.chancery.engine.api.identity.RequestTraceContext;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.CommitTiming;
 import org.chancery.engine.gate.CommitFailpoints.Step;
 import org.chancery.engine.projection.CaseProjection;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.RowImageApplier;
 import org.chancery.engine.spi.sql.CommitRejectedException;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.MemberScope;
+import org.chancery.ledger.Violation;
 import org.chancery.ledger.proof.NodeSigningKey;
+import org.operaton.bpm.engine.OptimisticLockingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -371,8 +371,8 @@ public final class CommitGate {
     private AppendResult appendAndCommit(Connection connection, GateTransaction transaction) throws SQLException {
         long decisionTerm = enter(transaction.epoch());
         try {
-            LedgerRecordFactory.PreparedRecord prepared =
-                    prepareRecord(transaction, connection, decisionTerm, () -> ledger.head().size());
+            LedgerRecordFactory.PreparedRecord prepared = prepareRecord(
+                    transaction, connection, decisionTerm, () -> ledger.head().size());
             return commitLocally(connection, prepared, appendTimed(transaction, prepared.entry(), decisionTerm));
         } finally {
             leave();
@@ -408,7 +408,8 @@ public final class CommitGate {
      * @return the tables that it has changed
      * @throws CommitRejectedException if it was rejected; see its reason
      */
-    public Set<String> commitSubmitted(Connection connection, LedgerEntry entry, long submittedTerm) throws SQLException {
+    public Set<String> commitSubmitted(Connection connection, LedgerEntry entry, long submittedTerm)
+            throws SQLException {
         long decisionTerm = enter(epoch);
         try {
             if (submittedTerm != decisionTerm) {
@@ -474,9 +475,13 @@ public final class CommitGate {
     }
 
     private LedgerRecordFactory.PreparedRecord prepareRecord(
-            GateTransaction transaction, Connection connection, long decisionTerm, LongSupplier base) throws SQLException {
+            GateTransaction transaction, Connection connection, long decisionTerm, LongSupplier base)
+            throws SQLException {
         try {
-            LedgerRecordFactory.PreparedRecord prepared = records.create(transaction, connection, decisionTerm,
+            LedgerRecordFactory.PreparedRecord prepared = records.create(
+                    transaction,
+                    connection,
+                    decisionTerm,
                     memberScope().member().map(own -> new LedgerRecordFactory.Execution(own.name(), base.getAsLong())));
             if (transaction.hasUnverifiedCase()) {
                 throw new CommitRejectedException(CaseProjection.notVerified());
@@ -560,10 +565,15 @@ public final class CommitGate {
             }
             case LedgerException.TooLarge e -> new EngineException.NotPermitted("record-too-large", Map.of());
             case LedgerException.Invalid e when e.violation().rule() == Violation.Rule.CONFLICT -> conflict();
-            case LedgerException.Invalid e when e.violation().rule() == Violation.Rule.APPROVAL ->
-                new EngineException.NotPermitted("consortium.not-approved", Map.of("line", e.violation().detail()));
-            case LedgerException.Invalid e when e.violation().rule() == Violation.Rule.TIME -> {
-                LOG.warn("A record was not committed. {}. If this repeats, check the clocks of all nodes", e.violation());
+            case LedgerException.Invalid e
+            when e.violation().rule() == Violation.Rule.APPROVAL ->
+                new EngineException.NotPermitted(
+                        "consortium.not-approved", Map.of("line", e.violation().detail()));
+            case LedgerException.Invalid e
+            when e.violation().rule() == Violation.Rule.TIME -> {
+                LOG.warn(
+                        "A record was not committed. {}. If this repeats, check the clocks of all nodes",
+                        e.violation());
                 yield conflict(); // after a stop, the other organisations need a few seconds to record their times
             }
             case LedgerException.Invalid e -> {

@@ -1,5 +1,4 @@
 package org.chancery.engine.gate;
-import java.util.stream.Collectors;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImageApplier;
@@ -248,8 +248,11 @@ public final class GateTransaction {
      */
     void recordLocks() {
         if (!locks.isEmpty()) {
-            Set<String> recorded = identify(Stream.concat(images.stream(), archived.values().stream().flatMap(List::stream)));
-            images.addAll(0, locks.stream().filter(lock -> recorded.add(identify(lock))).toList());
+            Set<String> recorded = identify(
+                    Stream.concat(images.stream(), archived.values().stream().flatMap(List::stream)));
+            images.addAll(
+                    0,
+                    locks.stream().filter(lock -> recorded.add(identify(lock))).toList());
         }
     }
 

@@ -1,5 +1,4 @@
 package org.chancery.engine.gate;
-import org.chancery.engine.api.json.JsonCodec;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,6 +24,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.RecordId;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.value.CanonicalJson;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
@@ -105,7 +105,8 @@ public final class LedgerRecordFactory {
      *
      * @param execution empty unless the ledger is shared
      */
-    PreparedRecord create(GateTransaction transaction, Connection connection, long term, Optional<Execution> execution) throws SQLException {
+    PreparedRecord create(GateTransaction transaction, Connection connection, long term, Optional<Execution> execution)
+            throws SQLException {
         transaction.releaseUnchangedCases();
         InactiveColumnFilter.strip(transaction, connection);
         Map<String, CasePseudonymRegistry.CaseIdentity> cases = new LinkedHashMap<>();
@@ -159,7 +160,10 @@ public final class LedgerRecordFactory {
         Map<String, Object> members = header(id, kind, term, time);
         if (!transitions.isPublic()) {
             return new PreparedRecord(
-                    toConfidentialEntry(id, members, common, transitions.encode(seed), part), kind, part.cases(), cases);
+                    toConfidentialEntry(id, members, common, transitions.encode(seed), part),
+                    kind,
+                    part.cases(),
+                    cases);
         }
         members.putAll(common);
         return new PreparedRecord(toEntry(id, members, transitions.encode(seed), part), kind, part.cases(), cases);
@@ -296,7 +300,8 @@ public final class LedgerRecordFactory {
             return submitted;
         }
         Map<String, Object> members = new TreeMap<>();
-        JsonCodec.parse(submitted.publicPart()).forEachEntry((name, value) -> members.put(name, ParsedRecord.toValue(value)));
+        JsonCodec.parse(submitted.publicPart())
+                .forEachEntry((name, value) -> members.put(name, ParsedRecord.toValue(value)));
         members.remove("signature");
         members.putAll(Map.of("node", node, "term", term));
         return new LedgerEntry(submitted.id(), serialize(members), submitted.privatePart());

@@ -1,17 +1,18 @@
 package org.chancery.engine.gate;
-import org.chancery.engine.rowimage.RowImage;
-import org.chancery.engine.h2.JdbcProxies;
-import org.chancery.engine.rowimage.TableDefinition;
-import java.sql.SQLException;
-import java.util.regex.MatchResult;
-import java.sql.ResultSet;
-import java.sql.PreparedStatement;
-import java.util.regex.Pattern;
-import java.lang.reflect.Proxy;
+
 import java.lang.reflect.InvocationHandler;
-import java.util.List;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.chancery.engine.h2.JdbcProxies;
 import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.TableDefinition;
 
 /** A {@code select … for update} on one table, which also collects the keys of the rows that it locks. */
 final class LockingQuery implements InvocationHandler {

@@ -1,4 +1,5 @@
 package org.chancery.engine.gate;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,14 +1,15 @@
 package org.chancery.engine.gate;
-import org.chancery.engine.spi.sql.CommitRejectedException;
+
 import java.sql.SQLException;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.engine.api.EngineException;
-import java.util.Optional;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.sql.CommitRejectedException;
 
 /**
  * A standby's transactions whose records are on their way to the leader. Each keeps its locks and commits itself, so

@@ -1,10 +1,10 @@
 package org.chancery.engine.operaton;
-import org.operaton.bpm.engine.OptimisticLockingException;
 
 import java.util.Optional;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.spi.sql.CommitRejectedException;
 import org.chancery.engine.spi.sql.DatabaseOutageClassifier;
+import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.impl.interceptor.Command;
 import org.operaton.bpm.engine.impl.jobexecutor.DefaultFailedJobCommandFactory;
 import org.operaton.bpm.engine.impl.jobexecutor.FailedJobCommandFactory;
@@ -23,7 +23,9 @@ final class GateAwareFailedJobFactory implements FailedJobCommandFactory {
 
     @Override
     public Command<Object> getCommand(String jobId, Throwable exception) {
-        if (CommitRejectedException.findReason(exception).map(Throwable::getCause).orElse(null)
+        if (CommitRejectedException.findReason(exception)
+                        .map(Throwable::getCause)
+                        .orElse(null)
                 instanceof OptimisticLockingException conflict) {
             return delegate.getCommand(jobId, conflict); // unlocks the job, and keeps its retries
         }

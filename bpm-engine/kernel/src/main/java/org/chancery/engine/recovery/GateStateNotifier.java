@@ -1,15 +1,15 @@
 package org.chancery.engine.recovery;
-import java.util.function.Supplier;
-import org.chancery.engine.spi.cases.OwnedRows;
-import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.engine.gate.GatedDataSource;
+import org.chancery.engine.spi.cases.OwnedRows;
+import org.chancery.ledger.MemberScope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,7 +89,8 @@ final class GateStateNotifier {
         try (Connection connection = gated.getConnection()) {
             connection.setAutoCommit(false);
             try (PreparedStatement release = connection.prepareStatement("update ACT_RU_JOB set LOCK_OWNER_ = null,"
-                    + " LOCK_EXP_TIME_ = null where (LOCK_OWNER_ is not null or LOCK_EXP_TIME_ is not null)" + OwnedRows.andJob(scope.get()))) {
+                    + " LOCK_EXP_TIME_ = null where (LOCK_OWNER_ is not null or LOCK_EXP_TIME_ is not null)"
+                    + OwnedRows.andJob(scope.get()))) {
                 release.executeUpdate();
             }
             connection.commit();

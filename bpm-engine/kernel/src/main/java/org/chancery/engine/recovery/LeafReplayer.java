@@ -1,6 +1,4 @@
 package org.chancery.engine.recovery;
-import java.util.UUID;
-import java.util.function.Consumer;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.gate.LeafMarkerRepository;

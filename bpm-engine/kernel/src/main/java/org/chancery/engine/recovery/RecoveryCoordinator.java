@@ -265,8 +265,8 @@ public final class RecoveryCoordinator implements AutoCloseable {
             gate.close();
         }
         if (!gate.isSubmitting()) {
- notifier.notifyClosed();
-}
+            notifier.notifyClosed();
+        }
         if (!databaseIdentity.verify()) {
             candidacy.stepDown(); // step down now: in-flight commits may block for a minute
         }

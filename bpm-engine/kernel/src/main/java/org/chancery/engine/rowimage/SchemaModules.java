@@ -1,9 +1,9 @@
 package org.chancery.engine.rowimage;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +76,8 @@ public final class SchemaModules {
 
     /** Returns the lines of a module's {@code owners.txt}, without comments. They say who may change its rows on a shared ledger. */
     public static List<String> ownerLines(String module) {
-        try (InputStream file = SchemaModules.class.getClassLoader().getResourceAsStream(DIRECTORY + module + "/owners.txt")) {
+        try (InputStream file =
+                SchemaModules.class.getClassLoader().getResourceAsStream(DIRECTORY + module + "/owners.txt")) {
             return file == null
                     ? List.of()
                     : new String(file.readAllBytes(), StandardCharsets.UTF_8)

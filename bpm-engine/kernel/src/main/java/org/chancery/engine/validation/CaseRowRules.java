@@ -1,23 +1,24 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.spi.record.RecordDigests;
-import org.chancery.engine.conformance.ModelElement;
-import org.chancery.engine.api.Actor;
-import java.util.List;
-import org.chancery.engine.spi.conformance.RowChange;
-import org.chancery.engine.conformance.CommitConformance;
-import java.util.HashSet;
-import java.util.Map;
-import org.chancery.engine.spi.record.ParsedTransition;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import org.chancery.engine.gate.OpenedRecord;
-import java.util.HashMap;
-import org.chancery.ledger.CommittedValue;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.conformance.CommitConformance;
+import org.chancery.engine.conformance.ModelElement;
+import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Violation.Rule;
 
 /**
@@ -27,7 +28,13 @@ import org.chancery.ledger.Violation.Rule;
 final class CaseRowRules {
     /** The tables whose rows say where a case stands. */
     private static final List<String> STATE_TABLES = List.of(
-            "CH_CASE", "CH_FIELD", "ACT_RU_EXECUTION", "ACT_RU_TASK", "ACT_RU_IDENTITYLINK", "ACT_RU_JOB", "ACT_RU_VARIABLE");
+            "CH_CASE",
+            "CH_FIELD",
+            "ACT_RU_EXECUTION",
+            "ACT_RU_TASK",
+            "ACT_RU_IDENTITYLINK",
+            "ACT_RU_JOB",
+            "ACT_RU_VARIABLE");
     /** The events that name the applicant of a case that someone else has opened. */
     private static final Set<String> OPENED_FOR = Set.of("filed-on-behalf", "reopened", "message-received");
 
@@ -48,7 +55,9 @@ final class CaseRowRules {
         this.models = models;
         this.number = number;
         this.salt = salt;
-        events = record.transitions().stream().filter(event -> rows.caseNumber(event).equals(number)).toList();
+        events = record.transitions().stream()
+                .filter(event -> rows.caseNumber(event).equals(number))
+                .toList();
         for (ParsedTransition event : events) {
             String tag = event.text("instance");
             if (event.type().equals("started")) {
@@ -61,13 +70,19 @@ final class CaseRowRules {
 
     /** Checks each case that the record names or whose rows it changes. The events of a repair do not state all its rows. */
     static void check(
-            OpenedRecord record, List<CommittedValue> values, RowValidator rows, RecordIndex index, CommitConformance models, Set<String> repaired)
+            OpenedRecord record,
+            List<CommittedValue> values,
+            RowValidator rows,
+            RecordIndex index,
+            CommitConformance models,
+            Set<String> repaired)
             throws InvalidRecordException {
         Set<String> numbers = new TreeSet<>(record.part().cases());
         STATE_TABLES.forEach(table -> rows.changedRows(table).forEach(row -> numbers.add(row.owner.caseNumber())));
         numbers.remove("");
         for (String number : numbers) {
-            CaseRowRules rules = new CaseRowRules(record, rows, models, number, index.findSalt(record, number).orElseThrow());
+            CaseRowRules rules = new CaseRowRules(
+                    record, rows, models, number, index.findSalt(record, number).orElseThrow());
             rules.checkCase();
             if (repaired.contains(number)) {
                 continue;
@@ -110,20 +125,26 @@ final class CaseRowRules {
     private void checkCase() throws InvalidRecordException {
         RowChange file = rows.find("CH_CASE", number);
         Optional<ParsedTransition> start = events.stream()
-                .filter(event -> event.type().equals("started") && !event.members().has("instance"))
+                .filter(event ->
+                        event.type().equals("started") && !event.members().has("instance"))
                 .findFirst();
-        require(!file.isDelete() && file.isInsert() == start.isPresent(), Rule.ROWS, "its case's row and its start differ");
+        require(
+                !file.isDelete() && file.isInsert() == start.isPresent(),
+                Rule.ROWS,
+                "its case's row and its start differ");
         RowChange.Row row = file.row();
         if (file.isInsert()) {
             String applicant = events.stream()
-                    .filter(event -> OPENED_FOR.contains(event.type()) && event.members().has("for"))
+                    .filter(event ->
+                            OPENED_FOR.contains(event.type()) && event.members().has("for"))
                     .map(event -> event.text("for"))
                     .findFirst()
                     .orElse(record.actor("key"));
             require(
                     row.text("SERVICE_").equals(start.orElseThrow().inherited("process"))
                             && (row.text("APPLICANT_").equals(Actor.NO_APPLICANT)
-                                    || RecordDigests.personKey(salt, row.text("APPLICANT_")).equals(applicant)),
+                                    || RecordDigests.personKey(salt, row.text("APPLICANT_"))
+                                            .equals(applicant)),
                     Rule.ROWS,
                     "its case has another service or applicant than its events");
         }
@@ -138,7 +159,8 @@ final class CaseRowRules {
                 .orElse(file.before().map(old -> old.text("STATUS_")).orElse("OPEN"));
         boolean ends = ended.containsKey("") || start.isPresent() && !started.containsKey("");
         require(
-                row.text("STATUS_").equals(status) && ends == (file.isInsert() ? row.get("ENDED_AT_") != null : file.updates("ENDED_AT_")),
+                row.text("STATUS_").equals(status)
+                        && ends == (file.isInsert() ? row.get("ENDED_AT_") != null : file.updates("ENDED_AT_")),
                 Rule.ROWS,
                 "its case has another status or end than its events");
     }
@@ -147,7 +169,10 @@ final class CaseRowRules {
         Map<String, String> inserted = new HashMap<>();
         Map<String, String> deleted = new HashMap<>();
         for (RowChange task : changes("ACT_RU_TASK")) {
-            require(!task.updates("TASK_DEF_KEY_", "PROC_INST_ID_", "PROC_DEF_ID_"), Rule.ROWS, "it turns a task into another");
+            require(
+                    !task.updates("TASK_DEF_KEY_", "PROC_INST_ID_", "PROC_DEF_ID_"),
+                    Rule.ROWS,
+                    "it turns a task into another");
             require(
                     !task.updates("ASSIGNEE_") || has("claimed|assigned|released|delegated|stood-in|party-joined"),
                     Rule.ROWS,
@@ -156,9 +181,14 @@ final class CaseRowRules {
                 RowChange execution = rows.find("ACT_RU_EXECUTION", task.row().text("EXECUTION_ID_"));
                 RowChange.Row token = (task.isInsert() ? execution.after() : execution.before()).orElseThrow();
                 String tag = tagOf(token);
-                require(token.text("ACT_ID_").equals(task.row().text("TASK_DEF_KEY_")), Rule.ROWS, "its tasks differ from its tokens");
                 require(
-                        (task.isInsert() ? inserted : deleted).put(tag, task.row().text("TASK_DEF_KEY_")) == null,
+                        token.text("ACT_ID_").equals(task.row().text("TASK_DEF_KEY_")),
+                        Rule.ROWS,
+                        "its tasks differ from its tokens");
+                require(
+                        (task.isInsert() ? inserted : deleted)
+                                        .put(tag, task.row().text("TASK_DEF_KEY_"))
+                                == null,
                         Rule.ROWS,
                         "it has two tasks for one step");
             }
@@ -169,7 +199,8 @@ final class CaseRowRules {
                 "its tasks differ from its events");
         for (RowChange link : changes("ACT_RU_IDENTITYLINK")) {
             RowChange task = rows.find("ACT_RU_TASK", link.row().text("TASK_ID_"));
-            require(link.isDelete() ? task.isDelete() : task.isInsert() && isCandidate(link.row(), task.row()),
+            require(
+                    link.isDelete() ? task.isDelete() : task.isInsert() && isCandidate(link.row(), task.row()),
                     Rule.ROWS,
                     "it offers a task to another group than the model");
         }
@@ -177,15 +208,20 @@ final class CaseRowRules {
 
     private Map<String, String> userTasks(Map<String, ParsedTransition> activities) {
         return activities.entrySet().stream()
-                .filter(activity -> findElement(activity.getValue()).filter(ModelElement::isUserTask).isPresent())
-                .collect(Collectors.toMap(Map.Entry::getKey, activity -> activity.getValue().text("element")));
+                .filter(activity -> findElement(activity.getValue())
+                        .filter(ModelElement::isUserTask)
+                        .isPresent())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, activity -> activity.getValue().text("element")));
     }
 
     /** A variable may narrow a group, such as {@code council} to {@code council-tax}. */
     private boolean isCandidate(RowChange.Row link, RowChange.Row task) {
-        String tag = tagOf(rows.find("ACT_RU_EXECUTION", task.text("EXECUTION_ID_")).row());
+        String tag =
+                tagOf(rows.find("ACT_RU_EXECUTION", task.text("EXECUTION_ID_")).row());
         Set<String> groups = findElement(started.get(tag)).orElseThrow().groups();
-        return groups.isEmpty() || groups.stream().anyMatch(group -> (link.text("GROUP_ID_") + "-").startsWith(group + "-"));
+        return groups.isEmpty()
+                || groups.stream().anyMatch(group -> (link.text("GROUP_ID_") + "-").startsWith(group + "-"));
     }
 
     private String tagOf(RowChange.Row execution) {
@@ -201,14 +237,23 @@ final class CaseRowRules {
                     !execution.updates("PROC_INST_ID_", "PROC_DEF_ID_", "ROOT_PROC_INST_ID_", "BUSINESS_KEY_"),
                     Rule.ROWS,
                     "it moves a token to another process");
-            execution.before().filter(CaseRowRules::isToken).ifPresent(row -> before.put(tagOf(row), row.text("ACT_ID_")));
-            execution.after().filter(CaseRowRules::isToken).ifPresent(row -> after.put(tagOf(row), row.text("ACT_ID_")));
+            execution
+                    .before()
+                    .filter(CaseRowRules::isToken)
+                    .ifPresent(row -> before.put(tagOf(row), row.text("ACT_ID_")));
+            execution
+                    .after()
+                    .filter(CaseRowRules::isToken)
+                    .ifPresent(row -> after.put(tagOf(row), row.text("ACT_ID_")));
         }
         for (Map.Entry<String, String> token : after.entrySet()) {
             String element = Optional.ofNullable(started.get(token.getKey()))
                     .map(start -> start.text("element"))
                     .orElse(before.get(token.getKey()));
-            require(token.getValue().equals(element) && !ended.containsKey(token.getKey()), Rule.ROWS, "it has a token that no event explains");
+            require(
+                    token.getValue().equals(element) && !ended.containsKey(token.getKey()),
+                    Rule.ROWS,
+                    "it has a token that no event explains");
         }
         for (String tag : before.keySet()) {
             require(after.containsKey(tag) || ended.containsKey(tag), Rule.ROWS, "it drops a token without an event");
@@ -232,12 +277,18 @@ final class CaseRowRules {
             if (job.isInsert()) {
                 inserted.add(element);
                 require(
-                        events.stream().anyMatch(event -> findElement(event, element).filter(ModelElement::isTimer).isPresent())
+                        events.stream()
+                                        .anyMatch(event -> findElement(event, element)
+                                                .filter(ModelElement::isTimer)
+                                                .isPresent())
                                 || events.isEmpty(),
                         Rule.ROWS,
                         "it sets a timer that its model does not have");
             }
-            require(!job.isDelete() || has("started|passed|completed|cancelled"), Rule.ROWS, "it drops a timer without an event");
+            require(
+                    !job.isDelete() || has("started|passed|completed|cancelled"),
+                    Rule.ROWS,
+                    "it drops a timer without an event");
             require(
                     !job.updates("DUEDATE_") || has("deadlines|clock-.*|job-failed|incident|retried"),
                     Rule.ROWS,
@@ -245,7 +296,8 @@ final class CaseRowRules {
         }
         for (ParsedTransition start : started.values()) {
             require(
-                    inserted.contains(start.text("element")) || findElement(start).filter(ModelElement::isTimer).isEmpty(),
+                    inserted.contains(start.text("element"))
+                            || findElement(start).filter(ModelElement::isTimer).isEmpty(),
                     Rule.ROWS,
                     "it waits for a timer that it does not set");
         }

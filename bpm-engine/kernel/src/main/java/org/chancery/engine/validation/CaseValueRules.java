@@ -1,29 +1,30 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.rowimage.RowImage;
-import org.chancery.engine.conformance.ModelElement;
-import org.chancery.ledger.MemberSignature;
-import org.chancery.engine.spi.conformance.RowChange;
-import java.util.List;
-import java.util.HashSet;
-import java.util.Map;
-import org.chancery.engine.spi.record.ParsedTransition;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.Optional;
-import org.chancery.engine.api.value.CaseValues;
-import org.chancery.engine.gate.OpenedRecord;
-import org.chancery.engine.api.value.StoredVariable;
-import java.util.HashMap;
-import org.chancery.engine.api.json.JsonCodec;
-import org.chancery.ledger.CommittedValue;
-import org.chancery.engine.api.value.CaseValueCodec;
-import java.util.function.Predicate;
-import tools.jackson.databind.JsonNode;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.value.CaseValueCodec;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.api.value.StoredVariable;
+import org.chancery.engine.conformance.ModelElement;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.Violation.Rule;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the variables and personal fields of one case with the record's events. It also keeps the case's owner from
@@ -32,7 +33,8 @@ import org.chancery.ledger.Violation.Rule;
 final class CaseValueRules {
     private static final String ANSWER = "answer ";
     /** The engine derives these from the position of an instance in its loop, and records no event for them. */
-    private static final Set<String> LOOP_VARIABLES = Set.of("loopCounter", "nrOfActiveInstances", "nrOfCompletedInstances");
+    private static final Set<String> LOOP_VARIABLES =
+            Set.of("loopCounter", "nrOfActiveInstances", "nrOfCompletedInstances");
 
     private final OpenedRecord record;
     private final CaseRowRules file;
@@ -67,9 +69,12 @@ final class CaseValueRules {
         }
         record.transitions().stream()
                 .filter(event -> isOwn(event, "variable"))
-                .forEach(event -> event.members().path("facts").forEachEntry((name, fact) -> state(
-                        name,
-                        stored -> !stored.isPersonal() && CaseValues.areEqual(stored.value(), CaseValueCodec.decode(fact)))));
+                .forEach(event -> event.members()
+                        .path("facts")
+                        .forEachEntry((name, fact) -> state(
+                                name,
+                                stored -> !stored.isPersonal()
+                                        && CaseValues.areEqual(stored.value(), CaseValueCodec.decode(fact)))));
     }
 
     private boolean isOwn(ParsedTransition event, String type) {
@@ -101,27 +106,41 @@ final class CaseValueRules {
             if (row.table().name().equals("ACT_HI_DETAIL") && row.value("VAR_TYPE_") != null) {
                 latest.put(
                         row.value("VAR_INST_ID_"),
-                        requireStated((String) row.value("NAME_"), row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_")));
+                        requireStated(
+                                (String) row.value("NAME_"),
+                                row.value("VAR_TYPE_"),
+                                row.value("TEXT_"),
+                                row.value("LONG_")));
             }
         }
         for (RowImage row : record.part().history().getOrDefault(root, List.of())) {
-            if (row.table().name().equals("ACT_HI_VARINST") && row.value("VAR_TYPE_") != null && latest.containsKey(row.key()[0])) {
+            if (row.table().name().equals("ACT_HI_VARINST")
+                    && row.value("VAR_TYPE_") != null
+                    && latest.containsKey(row.key()[0])) {
                 require(
-                        toVariable(row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_")).equals(latest.get(row.key()[0])),
+                        toVariable(row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_"))
+                                .equals(latest.get(row.key()[0])),
                         Rule.ROWS,
                         "its history has two values of a variable");
             }
         }
         for (Map.Entry<Object, StoredVariable> value : latest.entrySet()) {
-            Optional<RowChange.Row> row = file.rows().find("ACT_RU_VARIABLE", value.getKey()).after();
+            Optional<RowChange.Row> row =
+                    file.rows().find("ACT_RU_VARIABLE", value.getKey()).after();
             require(
-                    row.isEmpty() || toVariable(row.get().get("TYPE_"), row.get().get("TEXT_"), row.get().get("LONG_")).equals(value.getValue()),
+                    row.isEmpty()
+                            || toVariable(
+                                            row.get().get("TYPE_"),
+                                            row.get().get("TEXT_"),
+                                            row.get().get("LONG_"))
+                                    .equals(value.getValue()),
                     Rule.ROWS,
                     "a variable does not end with its last value");
         }
     }
 
-    private StoredVariable requireStated(String name, Object type, Object text, Object number) throws InvalidRecordException {
+    private StoredVariable requireStated(String name, Object type, Object text, Object number)
+            throws InvalidRecordException {
         StoredVariable value = toVariable(type, text, number);
         require(
                 isStated(name, value) || LOOP_VARIABLES.contains(name) || isLoopElement(name),
@@ -139,20 +158,28 @@ final class CaseValueRules {
 
     /** A commitment covers a number's text, but the engine reads the other column. */
     private static StoredVariable toVariable(Object type, Object text, Object number) throws InvalidRecordException {
-        require(text == null || number == null || text.equals(number.toString()), Rule.ROWS, "a variable has two values");
+        require(
+                text == null || number == null || text.equals(number.toString()),
+                Rule.ROWS,
+                "a variable has two values");
         return StoredVariable.ofRow(type, text, number);
     }
 
     private void checkFields() throws InvalidRecordException {
         for (RowChange field : file.changes("CH_FIELD")) {
             require(
-                    !field.isDelete() && field.row().text("COMMITMENT_").equals(fields.get(field.row().text("FIELD_"))),
+                    !field.isDelete()
+                            && field.row()
+                                    .text("COMMITMENT_")
+                                    .equals(fields.get(field.row().text("FIELD_"))),
                     Rule.ROWS,
                     "no event states its personal field " + field.row().text("FIELD_"));
         }
         for (Map.Entry<String, String> stated : fields.entrySet()) {
             require(
-                    file.rows().find("CH_FIELD", file.number(), stated.getKey()).after()
+                    file.rows()
+                            .find("CH_FIELD", file.number(), stated.getKey())
+                            .after()
                             .filter(row -> row.text("COMMITMENT_").equals(stated.getValue()))
                             .isPresent(),
                     Rule.ROWS,
@@ -180,7 +207,8 @@ final class CaseValueRules {
         }
         for (int number = 0; number < record.transitions().size(); number++) {
             ParsedTransition event = record.transitions().get(number);
-            if (!isOwn(event, "entered") && !isOwn(event, "variable") || event.members().has("mapping")) {
+            if (!isOwn(event, "entered") && !isOwn(event, "variable")
+                    || event.members().has("mapping")) {
                 continue;
             }
             boolean submitted = number < firstStep || event.type().equals("entered");
@@ -215,17 +243,23 @@ final class CaseValueRules {
 
     /** Returns nothing unless the event names the deployed form of its task. */
     private List<String> findEditableFields(ParsedTransition completion) {
-        return index.findFile(completion.text("form"))
+        return index
+                .findFile(completion.text("form"))
                 .map(JsonCodec::parse)
-                .filter(form -> file.findElement(completion).map(ModelElement::form).equals(Optional.of(form.path("id").asString(""))))
+                .filter(form -> file.findElement(completion)
+                        .map(ModelElement::form)
+                        .equals(Optional.of(form.path("id").asString(""))))
                 .stream()
                 .flatMap(CaseValueRules::components)
-                .filter(field -> !field.path("readonly").asBoolean(false) && !field.path("disabled").asBoolean(false))
+                .filter(field -> !field.path("readonly").asBoolean(false)
+                        && !field.path("disabled").asBoolean(false))
                 .map(field -> field.path("key").asString(field.path("path").asString("")))
                 .toList();
     }
 
     private static Stream<JsonNode> components(JsonNode parent) {
-        return parent.path("components").valueStream().flatMap(child -> Stream.concat(Stream.of(child), components(child)));
+        return parent.path("components")
+                .valueStream()
+                .flatMap(child -> Stream.concat(Stream.of(child), components(child)));
     }
 }

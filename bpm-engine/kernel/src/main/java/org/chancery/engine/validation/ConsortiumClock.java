@@ -1,17 +1,18 @@
 package org.chancery.engine.validation;
-import java.time.Duration;
-import java.util.Set;
-import org.chancery.engine.spi.record.ParsedTransition;
-import java.time.Instant;
-import java.util.stream.Stream;
-import org.chancery.engine.gate.OpenedRecord;
-import java.util.stream.Collectors;
-import org.chancery.ledger.MemberRoster;
-import org.chancery.ledger.ByzantineQuorum;
-import java.util.Comparator;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.ledger.ByzantineQuorum;
+import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.Violation.Rule;
 
 /**
@@ -35,15 +36,21 @@ record ConsortiumClock(ValidatorStateFile state, MemberRoster roster) {
                 .get(ByzantineQuorum.toleratedLiars(roster.members().size()));
         boolean dated = !record.part().cases().isEmpty() || record.has("date-rule-applied") || record.has("deployed");
         require(
-                !dated || Stream.concat(Stream.of(recorded), record.transitions().stream().map(ParsedTransition::at))
-                        .allMatch(time -> Duration.between(agreed, time).abs().compareTo(roster.maxSkew()) <= 0),
+                !dated
+                        || Stream.concat(
+                                        Stream.of(recorded),
+                                        record.transitions().stream().map(ParsedTransition::at))
+                                .allMatch(time ->
+                                        Duration.between(agreed, time).abs().compareTo(roster.maxSkew()) <= 0),
                 Rule.TIME,
                 "it is dated " + recorded + ", but the organisations agree on " + agreed);
     }
 
     void add(OpenedRecord record) {
         for (String member : signersOf(record)) {
-            state.putLong(TIME + member, Math.max(state.getLong(TIME + member), timeOf(record).toEpochMilli()));
+            state.putLong(
+                    TIME + member,
+                    Math.max(state.getLong(TIME + member), timeOf(record).toEpochMilli()));
         }
     }
 
@@ -51,7 +58,9 @@ record ConsortiumClock(ValidatorStateFile state, MemberRoster roster) {
     private Set<String> signersOf(OpenedRecord record) {
         return record.executor().isEmpty()
                 ? Set.of()
-                : Stream.concat(Stream.of(record.executor()), roster.findByDepartment(record.actor("org")).map(MemberRoster.Member::name).stream())
+                : Stream.concat(
+                                Stream.of(record.executor()),
+                                roster.findByDepartment(record.actor("org")).map(MemberRoster.Member::name).stream())
                         .collect(Collectors.toSet());
     }
 

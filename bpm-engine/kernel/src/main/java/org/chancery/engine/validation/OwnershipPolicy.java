@@ -1,16 +1,17 @@
 package org.chancery.engine.validation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.engine.spi.conformance.RowChange;
-import java.util.regex.MatchResult;
-import java.util.Objects;
-import java.util.HashMap;
-import org.chancery.engine.rowimage.SchemaModules;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.stream.Stream;
 
 /**
  * Says to whom each row of a table belongs: one line of a module's {@code owners.txt}, whose format is specified in {@code
@@ -44,11 +45,14 @@ record OwnershipPolicy(String keyPrefix, List<String> columns, List<Term> terms,
                     .forEach(line -> {
                         String[] halves = (line + " |").split("\\|");
                         String[] words = halves[0].split(" +", 2);
-                        MatchResult selector = SELECTOR.matcher(words[0]).results().findFirst().orElseThrow();
+                        MatchResult selector =
+                                SELECTOR.matcher(words[0]).results().findFirst().orElseThrow();
                         byTable.computeIfAbsent(selector.group(1), _ -> new ArrayList<>())
                                 .add(new OwnershipPolicy(
                                         Objects.requireNonNullElse(selector.group(2), ""),
-                                        selector.group(3) == null ? List.of() : List.of(selector.group(3).split(",")),
+                                        selector.group(3) == null
+                                                ? List.of()
+                                                : List.of(selector.group(3).split(",")),
                                         parseTerms(words[1]),
                                         parseTerms(halves.length > 1 ? halves[1] : "")));
                     });
@@ -56,7 +60,10 @@ record OwnershipPolicy(String keyPrefix, List<String> columns, List<Term> terms,
         }
 
         private static List<Term> parseTerms(String text) {
-            return Stream.of(text.split(" ")).filter(word -> !word.isEmpty()).map(Term::parse).toList();
+            return Stream.of(text.split(" "))
+                    .filter(word -> !word.isEmpty())
+                    .map(Term::parse)
+                    .toList();
         }
 
         /** Returns the first policy for a whole row. Without one, nobody may write it. */
@@ -76,7 +83,8 @@ record OwnershipPolicy(String keyPrefix, List<String> columns, List<Term> terms,
                             .map(TableDefinition.Column::name)
                             .filter(change::updates)
                             .allMatch(name -> policy.columns().contains(name)
-                                    || policy.columns().contains(name + "=") && change.row().text(name).isEmpty()))
+                                    || policy.columns().contains(name + "=")
+                                            && change.row().text(name).isEmpty()))
                     .findFirst();
         }
 

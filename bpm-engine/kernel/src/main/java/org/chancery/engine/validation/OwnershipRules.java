@@ -1,16 +1,18 @@
 package org.chancery.engine.validation;
-import java.util.Set;
-import org.chancery.ledger.MemberRoster;
-import org.chancery.engine.api.json.JsonCodec;
-import java.util.Optional;
+
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Locale;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.chancery.engine.gate.OpenedRecord;
 import java.util.Map;
-import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.Violation.Rule;
 
 /**
@@ -20,8 +22,8 @@ import org.chancery.ledger.Violation.Rule;
 final class OwnershipRules {
     private static final String PERSON = "person ";
     /** The tables to which a term of each kind refers by primary key. */
-    private static final Map<String, String> REFERENCES = Map.of(
-            "case", "CH_CASE", "root", "CH_CASE_SALT", "execution", "ACT_RU_EXECUTION", "task", "ACT_RU_TASK");
+    private static final Map<String, String> REFERENCES =
+            Map.of("case", "CH_CASE", "root", "CH_CASE_SALT", "execution", "ACT_RU_EXECUTION", "task", "ACT_RU_TASK");
 
     private final InstalledSchema schema = InstalledSchema.INSTANCE;
     private final ValidatorStateFile state;
@@ -61,11 +63,12 @@ final class OwnershipRules {
 
     private Optional<RowOwner> resolve(OwnershipPolicy.Term term, RowChangeSet.Entry row) {
         if (term.column().isEmpty()) {
-            return Optional.of(switch (term.kind()) {
-                case "portal" -> RowOwner.PORTAL;
-                case "creator" -> row.before.map(StoredRow::owner).orElseGet(this::findCreator);
-                default -> RowOwner.of(RowOwner.Type.valueOf(term.kind().toUpperCase(Locale.ROOT)));
-            });
+            return Optional.of(
+                    switch (term.kind()) {
+                        case "portal" -> RowOwner.PORTAL;
+                        case "creator" -> row.before.map(StoredRow::owner).orElseGet(this::findCreator);
+                        default -> RowOwner.of(RowOwner.Type.valueOf(term.kind().toUpperCase(Locale.ROOT)));
+                    });
         }
         return valueOf(term, row).flatMap(value -> switch (term.kind()) {
             case "service" ->
@@ -80,7 +83,8 @@ final class OwnershipRules {
     }
 
     private static Optional<String> valueOf(OwnershipPolicy.Term term, RowChangeSet.Entry row) {
-        return Optional.ofNullable((String) row.values[row.table.indexOf(term.column())]).filter(value -> !value.isEmpty());
+        return Optional.ofNullable((String) row.values[row.table.indexOf(term.column())])
+                .filter(value -> !value.isEmpty());
     }
 
     private RowChangeSet.Entry referredRow(OwnershipPolicy.Term term, String key) {
@@ -93,7 +97,9 @@ final class OwnershipRules {
         return record.part().cases().stream()
                 .findFirst()
                 .flatMap(this::findCase)
-                .or(() -> Optional.of(record.actor("org")).filter(code -> !code.isEmpty()).map(RowOwner::department))
+                .or(() -> Optional.of(record.actor("org"))
+                        .filter(code -> !code.isEmpty())
+                        .map(RowOwner::department))
                 .filter(owner -> executor.isEmpty() || isExecutor(owner))
                 .orElse(new RowOwner(RowOwner.Type.MEMBER, executor, ""));
     }
@@ -144,7 +150,9 @@ final class OwnershipRules {
     }
 
     private void check(RowChangeSet.Entry row) throws InvalidRecordException {
-        if (!row.archived && isException(row) || row.isGovernedBy(RowOwner.Type.RELEASE) || row.isGovernedBy(RowOwner.Type.APPROVED)) {
+        if (!row.archived && isException(row)
+                || row.isGovernedBy(RowOwner.Type.RELEASE)
+                || row.isGovernedBy(RowOwner.Type.APPROVED)) {
             return;
         }
         String what = "a row of " + row.table.name();
@@ -159,13 +167,16 @@ final class OwnershipRules {
             if (!term.column().isEmpty() && (row.before.isEmpty() || isUpdated(row, term.column()))) {
                 Optional<RowOwner> named = resolve(term, row);
                 require(
-                        named.isPresent() || term.kind().equals("person") || valueOf(term, row).isEmpty(),
+                        named.isPresent()
+                                || term.kind().equals("person")
+                                || valueOf(term, row).isEmpty(),
                         Rule.ROWS,
                         what + " refers to nothing in " + term.column());
                 checkReference(row, named);
             }
         }
-        for (var reference : schema.constraints().get(row.table.name()).references().entrySet()) {
+        for (var reference :
+                schema.constraints().get(row.table.name()).references().entrySet()) {
             if (row.values[reference.getKey()] instanceof String key && row.owner.type() != RowOwner.Type.ANYONE) {
                 checkReference(
                         row,
@@ -177,10 +188,16 @@ final class OwnershipRules {
 
     /** Returns whether the change is of columns that have their own policy, which allows it to the executor. */
     boolean isException(RowChangeSet.Entry row) {
-        return schema.policies().forColumns(row).map(policy -> policy.terms().getFirst()).filter(term -> {
-            boolean takesAway = isUpdated(row, term.column()) && !row.before.orElseThrow().text(term.column()).isEmpty();
-            return (takesAway ? row.before.map(StoredRow::owner) : resolve(term, row)).stream().allMatch(this::isExecutor);
-        }).isPresent();
+        return schema.policies()
+                .forColumns(row)
+                .map(policy -> policy.terms().getFirst())
+                .filter(term -> {
+                    boolean takesAway = isUpdated(row, term.column())
+                            && !row.before.orElseThrow().text(term.column()).isEmpty();
+                    return (takesAway ? row.before.map(StoredRow::owner) : resolve(term, row))
+                            .stream().allMatch(this::isExecutor);
+                })
+                .isPresent();
     }
 
     private void checkReference(RowChangeSet.Entry row, Optional<RowOwner> other) throws InvalidRecordException {
@@ -193,16 +210,21 @@ final class OwnershipRules {
         if (!isExecutor(owner)) {
             throw owner.member(roster)
                     .map(member -> new InvalidRecordException(Rule.AUTHORITY, what + " belongs to " + member.name()))
-                    .orElseGet(() -> new InvalidRecordException(Rule.SHARED_CHANGE, what + " belongs to no organisation"));
+                    .orElseGet(
+                            () -> new InvalidRecordException(Rule.SHARED_CHANGE, what + " belongs to no organisation"));
         }
     }
 
     /** Remembers each person's department: that of their account, or else the first in which they have acted or applied. */
     void store() {
-        record.part().actor().filter(person -> !state.contains(PERSON + person))
+        record.part()
+                .actor()
+                .filter(person -> !state.contains(PERSON + person))
                 .ifPresent(person -> storePerson(person, record.actor("org")));
         for (RowChangeSet.Entry row : rows.written()) {
-            if (row.table.name().matches("CH_ACCOUNT|CH_STAFF") && row.values != null && row.owner.type() == RowOwner.Type.DEPARTMENT) {
+            if (row.table.name().matches("CH_ACCOUNT|CH_STAFF")
+                    && row.values != null
+                    && row.owner.type() == RowOwner.Type.DEPARTMENT) {
                 storePerson((String) row.key[0], row.owner.name());
             } else if (row.table.name().equals("CH_CASE") && row.before.isEmpty()) {
                 row.after()

@@ -60,5 +60,4 @@ final class RecordIndex {
         });
         return salts;
     }
-
 }

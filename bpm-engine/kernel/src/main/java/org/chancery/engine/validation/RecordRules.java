@@ -1,23 +1,23 @@
 package org.chancery.engine.validation;
-import org.chancery.ledger.proof.Es256;
-import java.util.stream.Stream;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.MemberSignature.Role;
 import org.chancery.ledger.Violation.Rule;
+import org.chancery.ledger.proof.Es256;
 import tools.jackson.databind.JsonNode;
 
 /** The rules that change no state: a record's form, its signature, its signer's authority and its values. */
@@ -50,7 +50,9 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
         return leaf.privatePart().length == 0
                 && Stream.of("case", "actor", "executor").noneMatch(record.header()::has)
                 && record.transitions().stream()
-                        .allMatch(event -> ofLogKeys && event.type().startsWith("key-") && !event.members().has("case"));
+                        .allMatch(event -> ofLogKeys
+                                && event.type().startsWith("key-")
+                                && !event.members().has("case"));
     }
 
     void check(OpenedRecord record) throws InvalidRecordException {
@@ -103,8 +105,8 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
     }
 
     private MemberRoster.Member verify(OpenedRecord record, Role role) throws InvalidRecordException {
-        MemberSignature signature =
-                record.signature(role).orElseThrow(() -> new InvalidRecordException(Rule.SIGNATURE, "it is not signed"));
+        MemberSignature signature = record.signature(role)
+                .orElseThrow(() -> new InvalidRecordException(Rule.SIGNATURE, "it is not signed"));
         MemberRoster.Member signer = signature
                 .verify(roster, Es256::verify)
                 .orElseThrow(() -> new InvalidRecordException(
@@ -117,7 +119,8 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
     }
 
     private void checkUser(OpenedRecord record) throws InvalidRecordException {
-        boolean authenticated = roster.isShared() && record.signature(Role.EXECUTOR).isEmpty();
+        boolean authenticated =
+                roster.isShared() && record.signature(Role.EXECUTOR).isEmpty();
         MemberRoster.Member signer =
                 authenticated ? roster.findByName(record.executor()).orElseThrow() : verify(record, Role.USER);
         require(
@@ -137,9 +140,11 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
                 Rule.AUTHORITY,
                 signer.name() + " has signed for an agent");
         require(
-                !record.has("filed-on-behalf") || signer.equals(roster.portal()) || signer.name().equals(record.executor()) || !roster.isShared(),
+                !record.has("filed-on-behalf")
+                        || signer.equals(roster.portal())
+                        || signer.name().equals(record.executor())
+                        || !roster.isShared(),
                 Rule.AUTHORITY,
                 signer.name() + " has applied for a citizen to another organisation");
     }
-
 }

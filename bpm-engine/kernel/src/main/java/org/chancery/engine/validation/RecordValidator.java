@@ -1,8 +1,6 @@
 package org.chancery.engine.validation;
-import java.util.Set;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -10,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.chancery.audit.conformance.CheckerStateStore;
@@ -19,6 +18,7 @@ import org.chancery.engine.conformance.DisclosedValues;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.CommittedValue;
@@ -59,14 +59,16 @@ public final class RecordValidator implements EntryValidator {
         }
 
         @Override
-        public EntryValidator open(Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
+        public EntryValidator open(
+                Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
             return new RecordValidator(directory, roster, cipher, leaves);
         }
     }
 
     private final GatedSchema schema = InstalledSchema.INSTANCE.tables();
 
-    private RecordValidator(Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
+    private RecordValidator(
+            Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
         this.roster = roster;
         this.cipher = cipher;
         this.leaves = leaves;
@@ -87,7 +89,8 @@ public final class RecordValidator implements EntryValidator {
     private Optional<String> describePosition(long size) {
         return leaves.apply(size - 1)
                 .flatMap(last -> CommitConformance.version()
-                        .map(code -> size + " " + RecordDigests.hash(last.publicPart()) + " " + code + (roster.isShared() ? " with rows" : "")));
+                        .map(code -> size + " " + RecordDigests.hash(last.publicPart()) + " " + code
+                                + (roster.isShared() ? " with rows" : "")));
     }
 
     private CommitConformance restoreChecker() {
@@ -169,12 +172,14 @@ public final class RecordValidator implements EntryValidator {
         }
     }
 
-    private CheckedRecord checkRules(RecordRules rules, Leaf candidate, OpenedRecord record) throws InvalidRecordException {
+    private CheckedRecord checkRules(RecordRules rules, Leaf candidate, OpenedRecord record)
+            throws InvalidRecordException {
         rules.check(record);
         List<CommittedValue> values = record.committedValues(index.firstSalt(record));
         for (CommittedValue value : values) {
             require(
-                    value.opened().isPresent() || !isCaseData(record.transitions().get(value.transition())),
+                    value.opened().isPresent()
+                            || !isCaseData(record.transitions().get(value.transition())),
                     Rule.VALUES,
                     "its rows do not hold the committed value of " + value.name());
         }
@@ -202,7 +207,10 @@ public final class RecordValidator implements EntryValidator {
                     || malformed.getClass() == IllegalArgumentException.class;
             throw new InvalidRecordException(
                     Rule.FORMAT,
-                    "it cannot be read: " + (plain ? malformed.getMessage() : malformed.getClass().getSimpleName()));
+                    "it cannot be read: "
+                            + (plain
+                                    ? malformed.getMessage()
+                                    : malformed.getClass().getSimpleName()));
         }
     }
 

@@ -1,19 +1,20 @@
 package org.chancery.engine.validation;
-import java.util.HashMap;
-import org.chancery.engine.gate.PrivatePart;
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
-import java.util.List;
-import org.chancery.engine.rowimage.CanonicalRowCodec;
+
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.rowimage.CanonicalRowCodec;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.TableDefinition;
-import java.util.Objects;
-import java.util.stream.IntStream;
 import org.chancery.engine.spi.conformance.RowChange;
-import java.util.Map;
-import java.util.BitSet;
 
 /**
  * One record's changes to the validator's copy of all rows. It applies them as a database would, and notes the first
@@ -66,7 +67,8 @@ final class RowChangeSet {
 
         /** Returns whether it has this type of owner both before and after the record. */
         boolean isGovernedBy(RowOwner.Type type) {
-            return owner.type() == type && before.stream().allMatch(row -> row.owner().type() == type);
+            return owner.type() == type
+                    && before.stream().allMatch(row -> row.owner().type() == type);
         }
 
         Optional<StoredRow> after() {
@@ -121,7 +123,9 @@ final class RowChangeSet {
                 image.change() == RowImage.Change.INSERT
                         && row.archived != toArchive
                         && row.children == 0
-                        && Arrays.deepEquals(row.values, overlay(new Object[image.table().columns().size()], image)),
+                        && Arrays.deepEquals(
+                                row.values,
+                                overlay(new Object[image.table().columns().size()], image)),
                 image,
                 "is not the one that the log has");
         row.archived = toArchive;
@@ -176,7 +180,8 @@ final class RowChangeSet {
                 && !written.isEmpty()
                 && (image.change() == RowImage.Change.UPDATE
                         || IntStream.range(0, columns.size())
-                                .allMatch(column -> written.get(column) || !columns.get(column).hasDefault()));
+                                .allMatch(column -> written.get(column)
+                                        || !columns.get(column).hasDefault()));
     }
 
     private void updateReferences(Entry row, Object[] old, RowImage image) {
@@ -209,7 +214,8 @@ final class RowChangeSet {
     /** Returns empty if there is no row, or a value is NULL. */
     private static Optional<String> uniqueValue(TableDefinition table, int[] index, Object[] row) {
         return Optional.ofNullable(row)
-                .map(values -> Arrays.stream(index).mapToObj(column -> values[column]).toArray())
+                .map(values ->
+                        Arrays.stream(index).mapToObj(column -> values[column]).toArray())
                 .filter(values -> Stream.of(values).allMatch(Objects::nonNull))
                 .map(values -> name(table.name() + Arrays.toString(index), values));
     }
@@ -227,7 +233,9 @@ final class RowChangeSet {
                 row.before.ifPresent(_ -> state.remove(name));
             } else if (row.written || row.children != row.before.orElseThrow().children()) {
                 long version = row.written ? leaf : row.before.orElseThrow().version();
-                state.put(name, new StoredRow(row.table, row.values, row.owner, version, row.children, row.archived).encode());
+                state.put(
+                        name,
+                        new StoredRow(row.table, row.values, row.owner, version, row.children, row.archived).encode());
             }
         });
         uniqueValues.forEach((name, taken) -> {

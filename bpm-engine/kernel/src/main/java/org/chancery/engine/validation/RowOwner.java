@@ -1,7 +1,8 @@
 package org.chancery.engine.validation;
-import org.chancery.ledger.MemberRoster;
+
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.ledger.MemberRoster;
 
 /**
  * Who may change a row of a shared ledger. It names a service or department, so that a new roster can hand the row to

@@ -1,31 +1,33 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.spi.record.RecordDigests;
-import java.util.Optional;
-import org.chancery.engine.spi.conformance.RowChange;
-import org.chancery.engine.spi.record.ParsedTransition;
-import org.chancery.ledger.MemberScope;
-import org.chancery.engine.spi.conformance.RecordedRows;
-import org.chancery.engine.api.module.EngineModules;
-import org.chancery.engine.spi.conformance.RowRuleExtension;
-import java.util.Set;
-import org.chancery.ledger.MemberRoster;
-import java.util.HashMap;
-import org.chancery.engine.gate.ActiveSchemaVersion;
-import org.chancery.ledger.Leaf;
-import org.chancery.engine.rowimage.SchemaVersions;
-import java.util.HashSet;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import org.chancery.engine.rowimage.GatedSchema;
-import java.util.stream.Stream;
-import org.chancery.engine.gate.OpenedRecord;
-import org.chancery.engine.rowimage.RowImage;
-import java.util.Objects;
-import org.chancery.engine.rowimage.SchemaModules;
-import java.util.stream.Collectors;
-import java.util.Map;
+
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.SchemaModules;
+import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.MemberScope;
 import org.chancery.ledger.Violation.Rule;
 
 /**
@@ -69,8 +71,10 @@ final class RowValidator implements RecordedRows {
         changed = rows.written().stream()
                 .filter(RowChangeSet.Entry::isChanged)
                 .collect(Collectors.groupingBy(row -> row.table.name()));
-        record.part().cases().forEach(number -> index.findSalt(record, number)
-                .ifPresent(salt -> caseNumbers.put(RecordDigests.pseudonym(salt, number), number)));
+        record.part()
+                .cases()
+                .forEach(number -> index.findSalt(record, number)
+                        .ifPresent(salt -> caseNumbers.put(RecordDigests.pseudonym(salt, number), number)));
     }
 
     @Override
@@ -88,7 +92,9 @@ final class RowValidator implements RecordedRows {
     }
 
     List<RowChangeSet.Entry> changedRows(RowOwner.Type owner) {
-        return rows.written().stream().filter(row -> row.isChanged() && row.isGovernedBy(owner) && !owners.isException(row)).toList();
+        return rows.written().stream()
+                .filter(row -> row.isChanged() && row.isGovernedBy(owner) && !owners.isException(row))
+                .toList();
     }
 
     @Override
@@ -103,7 +109,9 @@ final class RowValidator implements RecordedRows {
 
     @Override
     public MemberScope executor() {
-        return new MemberScope(Optional.of(roster), roster.findByName(record.executor()).orElseThrow().node());
+        return new MemberScope(
+                Optional.of(roster),
+                roster.findByName(record.executor()).orElseThrow().node());
     }
 
     @Override
@@ -150,37 +158,48 @@ final class RowValidator implements RecordedRows {
             boolean implied = needed.getValue() == SchemaVersions.FIRST
                     && (!SchemaModules.features().contains(module)
                             || !isActive("core/1") && ActiveSchemaVersion.UNRECORDED_FEATURES.contains(module));
-            require(implied || isActive(module + "/" + needed.getValue()), Rule.ROWS, "its version of " + module + " is not active");
+            require(
+                    implied || isActive(module + "/" + needed.getValue()),
+                    Rule.ROWS,
+                    "its version of " + module + " is not active");
         }
     }
 
     private boolean isActive(String version) {
-        return rows.find(tables.require("CH_REGISTER"), "chancery.schema", version).isLive();
+        return rows.find(tables.require("CH_REGISTER"), "chancery.schema", version)
+                .isLive();
     }
 
     private void checkArchive() throws InvalidRecordException {
         for (Map.Entry<String, List<RowImage>> group : record.part().archived().entrySet()) {
-            String number = owners.findRoot(group.getKey()).map(RowOwner::caseNumber).orElse("");
+            String number =
+                    owners.findRoot(group.getKey()).map(RowOwner::caseNumber).orElse("");
             RowChangeSet.Entry file = rows.find(tables.require("CH_CASE"), number);
             require(
                     file.written
                             && file.archived
                             && file.after().orElseThrow().get("ENDED_AT_") != null
-                            && group.getValue().stream().allMatch(row -> caseOf(row).equals(number)),
+                            && group.getValue().stream()
+                                    .allMatch(row -> caseOf(row).equals(number)),
                     Rule.ROWS,
                     "it archives something other than an ended case");
         }
-        Map<String, Long> restored = record.part().restored().stream()
-                .collect(Collectors.groupingBy(this::caseOf, Collectors.counting()));
+        Map<String, Long> restored =
+                record.part().restored().stream().collect(Collectors.groupingBy(this::caseOf, Collectors.counting()));
         for (Map.Entry<String, Long> count : restored.entrySet()) {
-            require(state.getLong(ARCHIVED + count.getKey()) == count.getValue(), Rule.ROWS, "it restores a part of a case");
+            require(
+                    state.getLong(ARCHIVED + count.getKey()) == count.getValue(),
+                    Rule.ROWS,
+                    "it restores a part of a case");
         }
         RowChangeSet.Entry archive = rows.find(tables.require("CH_ARCHIVE"), 0L);
         long oldest = archive.after().map(row -> row.number("MARKERS_FROM_")).orElse(-1L);
         if (archive.isChanged() || !record.part().archived().isEmpty()) {
             StoredRow old = archive.before.orElseThrow();
             require(
-                    archive.after().filter(row -> row.number("RECORDS_") == old.number("RECORDS_") + 1).isPresent()
+                    archive.after()
+                                    .filter(row -> row.number("RECORDS_") == old.number("RECORDS_") + 1)
+                                    .isPresent()
                             && oldest >= old.number("MARKERS_FROM_")
                             && oldest <= Math.max(old.number("MARKERS_FROM_"), leaf.index() - RETAINED_MARKERS),
                     Rule.ROWS,
@@ -202,7 +221,10 @@ final class RowValidator implements RecordedRows {
     }
 
     private String caseOf(RowImage image) {
-        return rows.find(image.table(), image.key()).before.map(row -> row.owner().caseNumber()).orElse("");
+        return rows.find(image.table(), image.key())
+                .before
+                .map(row -> row.owner().caseNumber())
+                .orElse("");
     }
 
     /** Every organisation uses the counters, and numbers the changes of accounts, so none may repeat or skip a value. */
@@ -216,9 +238,13 @@ final class RowValidator implements RecordedRows {
                         Rule.ROWS,
                         "it changes an account without its department or the next number");
             } else if (image.table().name().equals("CH_COUNTER") && !image.isLock()) {
-                long last = rows.find(image.table(), image.key()).before.map(row -> row.number("VALUE_")).orElse(0L);
+                long last = rows.find(image.table(), image.key())
+                        .before
+                        .map(row -> row.number("VALUE_"))
+                        .orElse(0L);
                 require(
-                        Long.valueOf(last + counters.merge(image.key()[0], 1L, Long::sum)).equals(image.value("VALUE_")),
+                        Long.valueOf(last + counters.merge(image.key()[0], 1L, Long::sum))
+                                .equals(image.value("VALUE_")),
                         Rule.ROWS,
                         "it does not advance a counter by one");
             }
@@ -229,18 +255,23 @@ final class RowValidator implements RecordedRows {
         for (Map.Entry<String, List<RowImage>> group : record.part().history().entrySet()) {
             String root = group.getKey();
             if (!root.isEmpty()) {
-                owners.requireExecutor(owners.findRoot(root).orElse(RowOwner.of(RowOwner.Type.NOBODY)), "a case's history");
+                owners.requireExecutor(
+                        owners.findRoot(root).orElse(RowOwner.of(RowOwner.Type.NOBODY)), "a case's history");
             }
             Set<Object> instances = new HashSet<>();
             for (RowImage row : group.getValue()) {
                 String table = row.table().name();
                 require(
                         (table.startsWith("ACT_HI_") || table.equals("ACT_GE_BYTEARRAY"))
-                                && Objects.requireNonNullElse(row.value("ROOT_PROC_INST_ID_"), root).equals(root)
+                                && Objects.requireNonNullElse(row.value("ROOT_PROC_INST_ID_"), root)
+                                        .equals(root)
                                 && (!INDEXED_HISTORY.contains(table) || isHistoryOf(root, table, row.key()[0])),
                         Rule.ROWS,
                         "it changes the history of another case");
-                Stream.of("PROC_INST_ID_", "PROCESS_INSTANCE_ID_").map(row::value).filter(Objects::nonNull).forEach(instances::add);
+                Stream.of("PROC_INST_ID_", "PROCESS_INSTANCE_ID_")
+                        .map(row::value)
+                        .filter(Objects::nonNull)
+                        .forEach(instances::add);
             }
             require(
                     instances.stream().allMatch(instance -> isHistoryOf(root, "ACT_HI_PROCINST", instance)),
@@ -258,18 +289,33 @@ final class RowValidator implements RecordedRows {
     /** Adds the record's changes to the copy, with the markers that each database writes for a leaf. */
     void store() {
         RowOwner anyone = RowOwner.of(RowOwner.Type.ANYONE);
-        addMarker("CH_LEAF", anyone, record.header().path("kind").asString(""), leaf.index(), leaf.id().toString(), leaf.term());
-        record.part().cases().forEach(number ->
-                addMarker("CH_LEAF_CASE", owners.findCase(number).orElse(anyone), number, leaf.index()));
-        record.part().archived().values().forEach(group -> state.putLong(ARCHIVED + caseOf(group.getFirst()), group.size()));
+        addMarker(
+                "CH_LEAF",
+                anyone,
+                record.header().path("kind").asString(""),
+                leaf.index(),
+                leaf.id().toString(),
+                leaf.term());
+        record.part()
+                .cases()
+                .forEach(number ->
+                        addMarker("CH_LEAF_CASE", owners.findCase(number).orElse(anyone), number, leaf.index()));
+        record.part()
+                .archived()
+                .values()
+                .forEach(group -> state.putLong(ARCHIVED + caseOf(group.getFirst()), group.size()));
         record.images("CH_ACCOUNT").forEach(row -> {
             if (row.value("SEQUENCE_") instanceof Long sequence) {
                 state.putLong(ACCOUNT_SEQUENCE, sequence);
             }
         });
-        record.part().history().forEach((root, history) -> history.stream()
-                .filter(row -> row.change() == RowImage.Change.INSERT && INDEXED_HISTORY.contains(row.table().name()))
-                .forEach(row -> state.put(HISTORY + row.table().name() + row.key()[0], root.getBytes(StandardCharsets.UTF_8))));
+        record.part()
+                .history()
+                .forEach((root, history) -> history.stream()
+                        .filter(row -> row.change() == RowImage.Change.INSERT
+                                && INDEXED_HISTORY.contains(row.table().name()))
+                        .forEach(row -> state.put(
+                                HISTORY + row.table().name() + row.key()[0], root.getBytes(StandardCharsets.UTF_8))));
         remembered.forEach(state::add);
         owners.store();
         rows.store(leaf.index());

@@ -1,23 +1,24 @@
 package org.chancery.engine.validation;
-import java.util.List;
-import org.chancery.engine.spi.conformance.RowChange;
-import java.util.TreeMap;
-import org.chancery.engine.spi.record.RecordDigests;
-import java.util.HashSet;
-import java.util.Set;
-import org.chancery.engine.spi.record.ParsedTransition;
-import java.util.stream.Stream;
-import org.chancery.ledger.SideLedgerService;
-import java.util.SortedMap;
-import org.chancery.engine.gate.ActiveSchemaVersion;
-import java.util.stream.Collectors;
-import org.chancery.ledger.MemberRoster;
-import org.chancery.engine.gate.OpenedRecord;
-import java.util.Map;
-import org.chancery.engine.api.model.ModelFiles;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.Violation.Rule;
 
 /**
@@ -44,17 +45,22 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
         Set<String> repaired = new HashSet<>();
         for (ParsedTransition event : record.transitions()) {
             require(
-                    !event.type().equals(SideLedgerService.ADDED) || !event.members().has(SideLedgerService.SHARD),
+                    !event.type().equals(SideLedgerService.ADDED)
+                            || !event.members().has(SideLedgerService.SHARD),
                     Rule.SHARED_CHANGE,
                     "it adds a shard");
             String map = ENTRY_EVENTS.get(event.type());
             require(
-                    map == null || rows.changes("CH_REGISTER").stream().anyMatch(entry -> entry.row().text("REGISTER_").equals(map)),
+                    map == null
+                            || rows.changes("CH_REGISTER").stream()
+                                    .anyMatch(entry ->
+                                            entry.row().text("REGISTER_").equals(map)),
                     Rule.SHARED_CHANGE,
                     "it has the event " + event.type() + " without its entry");
             if (REPAIRS.contains(event.type())) {
                 String number = rows.caseNumber(event);
-                if (!roster.approvals().contains("repair " + rows.find("CH_CASE", number).row().text("SERVICE_"))) {
+                if (!roster.approvals()
+                        .contains("repair " + rows.find("CH_CASE", number).row().text("SERVICE_"))) {
                     requireApproved("repair " + number);
                 }
                 repaired.add(number);
@@ -69,7 +75,10 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
 
     private void checkRelease(List<RowChangeSet.Entry> released) throws InvalidRecordException {
         List<RowChange> deployments = rows.changes("ACT_RE_DEPLOYMENT");
-        require(deployments.size() == 1 && deployments.getFirst().isInsert(), Rule.SHARED_CHANGE, "it changes what a release has deployed");
+        require(
+                deployments.size() == 1 && deployments.getFirst().isInsert(),
+                Rule.SHARED_CHANGE,
+                "it changes what a release has deployed");
         RowChange.Row deployment = deployments.getFirst().row();
         SortedMap<String, String> files = new TreeMap<>();
         for (RowChange resource : rows.changes("ACT_GE_BYTEARRAY")) {
@@ -83,16 +92,25 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
         }
         String service = deployment.text("NAME_");
         requireApproved("release " + service + " " + ModelFiles.hashListing(files));
-        require(rows.executor().ownsService(service), Rule.AUTHORITY, "another organisation owns the service " + service);
+        require(
+                rows.executor().ownsService(service),
+                Rule.AUTHORITY,
+                "another organisation owns the service " + service);
 
         Set<List<String>> stated = new HashSet<>();
         for (ParsedTransition event : record.transitions()) {
             if (event.type().equals("deployed")) {
-                require(event.text("model").equals(files.get(event.text("resource"))), Rule.ROWS, "it states a file that it does not deploy");
-                stated.add(List.of(event.text("resource"), event.text("process") + event.text("decision"), event.text("version")));
+                require(
+                        event.text("model").equals(files.get(event.text("resource"))),
+                        Rule.ROWS,
+                        "it states a file that it does not deploy");
+                stated.add(List.of(
+                        event.text("resource"), event.text("process") + event.text("decision"), event.text("version")));
             }
         }
-        Set<String> processes = rows.changes("ACT_RE_PROCDEF").stream().map(row -> row.row().text("KEY_")).collect(Collectors.toSet());
+        Set<String> processes = rows.changes("ACT_RE_PROCDEF").stream()
+                .map(row -> row.row().text("KEY_"))
+                .collect(Collectors.toSet());
         for (RowChangeSet.Entry entry : released) {
             RowChange change = entry.toChange();
             String table = entry.table.name();
@@ -100,10 +118,16 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                     ? change.isInsert() && change.row().text("DEPLOYMENT_ID_").equals(deployment.text("ID_"))
                     : isDeclaredBy(entry, processes, files);
             boolean isStated = !table.matches("ACT_RE_PROCDEF|ACT_RE_DECISION_DEF")
-                    || stated.remove(List.of(change.row().text("RESOURCE_NAME_"), change.row().text("KEY_"), Long.toString(change.row().number("VERSION_"))));
+                    || stated.remove(List.of(
+                            change.row().text("RESOURCE_NAME_"),
+                            change.row().text("KEY_"),
+                            Long.toString(change.row().number("VERSION_"))));
             require(fits && isStated, Rule.ROWS, "its row of " + table + " does not belong to the release");
         }
-        require(stated.stream().allMatch(file -> file.get(1).isEmpty()), Rule.ROWS, "it states a model that it does not deploy");
+        require(
+                stated.stream().allMatch(file -> file.get(1).isEmpty()),
+                Rule.ROWS,
+                "it states a model that it does not deploy");
     }
 
     /** A declaration's row has the text of its file, and names the processes of its pack. */
@@ -111,8 +135,12 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
         RowChange change = entry.toChange();
         for (String column : List.of("PROCESSES_", "PROCESS_", "PROC_DEF_KEY_")) {
             if (entry.table.indexOf(column) >= 0
-                    && !(change.before().stream().allMatch(row -> processes.contains(row.text(column).split(" ")[0]))
-                            && change.after().stream().allMatch(row -> processes.containsAll(List.of(row.text(column).split(" ")))))) {
+                    && !(change.before().stream()
+                                    .allMatch(row ->
+                                            processes.contains(row.text(column).split(" ")[0]))
+                            && change.after().stream()
+                                    .allMatch(row -> processes.containsAll(
+                                            List.of(row.text(column).split(" ")))))) {
                 return false;
             }
         }

@@ -1,10 +1,11 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.rowimage.TableDefinition;
+
 import java.nio.ByteBuffer;
-import org.chancery.engine.spi.conformance.RowChange;
 import java.nio.charset.StandardCharsets;
-import org.chancery.engine.rowimage.CanonicalRowCodec;
 import java.util.Arrays;
+import org.chancery.engine.rowimage.CanonicalRowCodec;
+import org.chancery.engine.rowimage.TableDefinition;
+import org.chancery.engine.spi.conformance.RowChange;
 
 /**
  * A row as the validator knows it from the log.

@@ -1,22 +1,23 @@
 package org.chancery.engine.validation;
-import java.sql.ResultSet;
-import org.chancery.engine.gate.LeafMarkerRepository;
-import java.sql.SQLException;
-import java.util.HashMap;
-import org.chancery.engine.rowimage.ColumnKind;
-import java.util.stream.Stream;
-import java.util.List;
-import java.sql.DatabaseMetaData;
-import java.sql.Connection;
-import java.util.TreeMap;
+
 import java.nio.charset.StandardCharsets;
-import org.chancery.engine.rowimage.GatedSchema;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import org.chancery.engine.rowimage.TableDefinition;
-import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.time.temporal.ChronoUnit;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.LeafMarkerRepository;
+import org.chancery.engine.rowimage.ColumnKind;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.TableDefinition;
 
 /**
  * What a database requires of one table's rows. A member must reject a row that a database would refuse, because every
@@ -27,11 +28,15 @@ import java.time.temporal.ChronoUnit;
  * @param uniqueIndexes those of them that are unique, except the primary key
  */
 record TableConstraints(
-        List<Column> columns, Map<Integer, TableDefinition> references, List<int[]> indexes, List<int[]> uniqueIndexes) {
+        List<Column> columns,
+        Map<Integer, TableDefinition> references,
+        List<int[]> indexes,
+        List<int[]> uniqueIndexes) {
     /** PostgreSQL refuses an index entry of more than 2,704 bytes, including its own headers. */
     private static final int MAX_INDEX_BYTES = 2_600;
 
-    private static final long MAX_MICROS = ChronoUnit.MILLIS.between(Instant.EPOCH, Instant.parse("9999-12-31T00:00:00Z")) * 1_000;
+    private static final long MAX_MICROS =
+            ChronoUnit.MILLIS.between(Instant.EPOCH, Instant.parse("9999-12-31T00:00:00Z")) * 1_000;
 
     /** @param size the most characters, or the bits of an integer */
     record Column(boolean required, long size) {}
@@ -55,7 +60,8 @@ record TableConstraints(
             try (ResultSet row = database.getImportedKeys(null, h2.getSchema(), name)) {
                 while (row.next()) {
                     references.put(
-                            table.indexOf(row.getString("FKCOLUMN_NAME")), schema.require(row.getString("PKTABLE_NAME")));
+                            table.indexOf(row.getString("FKCOLUMN_NAME")),
+                            schema.require(row.getString("PKTABLE_NAME")));
                 }
             }
             List<int[]> unique = loadIndexes(h2, table, true).stream()
@@ -66,7 +72,8 @@ record TableConstraints(
         return Map.copyOf(all);
     }
 
-    private static List<int[]> loadIndexes(Connection h2, TableDefinition table, boolean uniqueOnly) throws SQLException {
+    private static List<int[]> loadIndexes(Connection h2, TableDefinition table, boolean uniqueOnly)
+            throws SQLException {
         Map<String, List<Integer>> indexes = new TreeMap<>();
         try (ResultSet row = h2.getMetaData().getIndexInfo(null, h2.getSchema(), table.name(), uniqueOnly, true)) {
             while (row.next()) {

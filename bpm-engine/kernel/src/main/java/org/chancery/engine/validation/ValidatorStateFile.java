@@ -1,15 +1,15 @@
 package org.chancery.engine.validation;
-import java.util.HashMap;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.nio.ByteBuffer;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.chancery.ledger.LedgerException;
@@ -112,7 +112,8 @@ final class ValidatorStateFile implements AutoCloseable {
 
     private void addToBuffer(String name, Optional<byte[]> value) {
         buffer.put(name, value);
-        bufferedBytes += ENTRY_BYTES + name.length() + value.map(bytes -> bytes.length).orElse(0);
+        bufferedBytes +=
+                ENTRY_BYTES + name.length() + value.map(bytes -> bytes.length).orElse(0);
         if (bufferedBytes > MAX_BUFFERED_BYTES) {
             flush();
             discardBuffer();

@@ -1,13 +1,12 @@
 package org.chancery.engine.gate;
-import java.util.Map;
-import java.util.ArrayList;
-import org.chancery.engine.rowimage.TableDefinition;
-import java.util.HashMap;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -19,6 +18,7 @@ import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.LedgerEntry;
@@ -166,7 +166,12 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
             case INSERT -> insert;
             case DELETE -> RowImage.delete(table, insert.key());
             case UPDATE ->
-                new RowImage(table, change, insert.key(), written, Arrays.stream(written).mapToObj(i -> all[i]).toArray());
+                new RowImage(
+                        table,
+                        change,
+                        insert.key(),
+                        written,
+                        Arrays.stream(written).mapToObj(i -> all[i]).toArray());
         };
     }
 
@@ -193,9 +198,10 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
             return withHeader(text.replaceFirst("\"base\":\\d+", "\"base\":" + base)
                     .replaceFirst("\"executor\":\"[^\"]*\"", "\"executor\":\"" + member + "\""));
         }
-        return withHeader(text.endsWith("{}")
-                ? text.replace("{}", "{" + members + "}")
-                : text.replaceFirst("}$", "," + members + "}"));
+        return withHeader(
+                text.endsWith("{}")
+                        ? text.replace("{}", "{" + members + "}")
+                        : text.replaceFirst("}$", "," + members + "}"));
     }
 
     private ForgedRecord withHeader(String text) {
@@ -214,11 +220,15 @@ public record ForgedRecord(GroupCipher cipher, UUID id, String leaf, RecordOpeni
             MemberSignature.find(leaf, opening, other).ifPresent(found -> all.put(other, found));
         }
         all.put(role, signature);
-        return withHeader(MemberSignature.replace(opening.lines().isEmpty() ? leaf : opening.lines().getFirst(), all));
+        return withHeader(MemberSignature.replace(
+                opening.lines().isEmpty() ? leaf : opening.lines().getFirst(), all));
     }
 
     public ForgedRecord signed(
-            MemberSignature.Role role, String log, String member, Function<MemberSignature.Claims, MemberSignature> key) {
+            MemberSignature.Role role,
+            String log,
+            String member,
+            Function<MemberSignature.Claims, MemberSignature> key) {
         return withSignature(role, key.apply(toUnsigned().claims(log, member)));
     }
 

@@ -1,6 +1,4 @@
 package org.chancery.engine.cluster;
-import org.chancery.engine.command.ServiceInvoker;
-import java.util.function.BooleanSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -34,6 +33,7 @@ import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineAvailability;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceInvoker;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
 import org.chancery.engine.fixtures.ForwardingEngineFixture;
@@ -82,8 +82,7 @@ class LeaderForwarderTest {
                 return null;
             });
 
-    private final IdempotentCommandExecutor leader =
-            newExecutor(services(tasks), services(tasks), ledger, () -> open);
+    private final IdempotentCommandExecutor leader = newExecutor(services(tasks), services(tasks), ledger, () -> open);
 
     private static ServiceRegistry services(UserTaskService tasks) {
         ServiceRegistry registry = new ServiceRegistry();
@@ -125,7 +124,14 @@ class LeaderForwarderTest {
 
     private LeaderForwarder forwarder(Standby members, Replay replay) {
         return new LeaderForwarder(
-                services(tasks), services(tasks), ledger, members, () -> open, replay, new CommandSigner(ledger), router(ledger));
+                services(tasks),
+                services(tasks),
+                ledger,
+                members,
+                () -> open,
+                replay,
+                new CommandSigner(ledger),
+                router(ledger));
     }
 
     private static IdempotentCommandExecutor newExecutor(
@@ -306,8 +312,7 @@ class LeaderForwarderTest {
                 });
         failure = () -> stopsAt.equals("append") ? new EngineException.Failed("in the engine", stop.get()) : null;
         Standby members = new Standby();
-        members.connections.add(
-                newExecutor(services(tasks), services(tasks), stopping, () -> true)::handleRequest);
+        members.connections.add(newExecutor(services(tasks), services(tasks), stopping, () -> true)::handleRequest);
         members.connections.add(payload -> {
             ledger.quorum(true);
             return leader.handleRequest(payload);
@@ -330,8 +335,7 @@ class LeaderForwarderTest {
                     return null;
                 });
         ledger.members(new Standby());
-        IdempotentCommandExecutor partitioned =
-                newExecutor(services(reading), services(reading), ledger, () -> true);
+        IdempotentCommandExecutor partitioned = newExecutor(services(reading), services(reading), ledger, () -> true);
 
         assertThatThrownBy(() -> partitioned.execute(UUID.randomUUID(), () -> CLAIM, true))
                 .isInstanceOf(EngineException.NotCurrent.class);

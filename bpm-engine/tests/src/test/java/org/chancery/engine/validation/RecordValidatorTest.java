@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -8,6 +7,7 @@ import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,10 +22,10 @@ import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.ValidatingMember;
 import org.chancery.engine.gate.ForgedRecord;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.RowImage.Change;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.MemberSignature.Role;
-import org.chancery.engine.rowimage.RowImage.Change;
 import org.chancery.ledger.Violation;
 import org.chancery.ledger.Violation.Rule;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +41,14 @@ class RecordValidatorTest {
 
     private static final String LIAR = "police";
     private static final Map<String, Set<String>> MEMBERS = Map.of(
-            "portal", Set.of("public", "it"), "market", Set.of("amr"), "revenue", Set.of("tax"), LIAR, Set.of("psb", "service:licence"));
+            "portal",
+            Set.of("public", "it"),
+            "market",
+            Set.of("amr"),
+            "revenue",
+            Set.of("tax"),
+            LIAR,
+            Set.of("psb", "service:licence"));
     private static final Map<String, Object> ASK_FOR_MORE =
             Map.of("verdict", "supplement", "score", 7, "reason", "Incomplete");
 
@@ -123,12 +130,14 @@ class RecordValidatorTest {
         assertRejected(member.sign(decision, LIAR), Rule.AUTHORITY, "police has signed for the department amr");
         assertRejected(member.sign(decision, LIAR, Optional.empty()), Rule.SIGNATURE, "not signed");
         assertRejected(
-                signed.signed(Role.USER, ValidatingMember.LOG, "market", member.keyOf(LIAR)).entry(),
+                signed.signed(Role.USER, ValidatingMember.LOG, "market", member.keyOf(LIAR))
+                        .entry(),
                 Rule.SIGNATURE,
                 "no member's key");
         assertRejected(member.sign(decision, "outsider"), Rule.SIGNATURE, "no member's key");
         assertRejected(
-                signed.signed(Role.USER, "another/log", "market", member.keyOf("market")).entry(),
+                signed.signed(Role.USER, "another/log", "market", member.keyOf("market"))
+                        .entry(),
                 Rule.SIGNATURE,
                 "no member's key");
 
@@ -139,7 +148,8 @@ class RecordValidatorTest {
     void executorCannotPassItsRecordOffAsTheSigners() {
         ForgedRecord signed = reopen(signedByMarket(decision));
 
-        assertRejected(signed.replace("\"_jws\":\"[^\"]*\",", "").entry(), Rule.SIGNATURE, "has executed it has not signed");
+        assertRejected(
+                signed.replace("\"_jws\":\"[^\"]*\",", "").entry(), Rule.SIGNATURE, "has executed it has not signed");
     }
 
     @Test
@@ -167,7 +177,9 @@ class RecordValidatorTest {
         ForgedRecord other = reopen(signedByMarket(intercept(() -> complete(AMR_LI, ASK_FOR_MORE))));
 
         assertRejected(
-                other.withSignature(Role.USER, signed.opened().signature(Role.USER).orElseThrow()).entry(),
+                other.withSignature(
+                                Role.USER, signed.opened().signature(Role.USER).orElseThrow())
+                        .entry(),
                 Rule.SIGNATURE,
                 "something else");
         assertThat(member.validate(signed.entry())).isEmpty();
@@ -220,8 +232,12 @@ class RecordValidatorTest {
                 decision.withImages(rows -> rows.filter(row -> !isInsert(row, "ACT_RU_TASK"))), "its tasks differ",
                 decision.withColumn("ACT_RU_TASK", "TASK_DEF_KEY_", _ -> "tax"), "its tasks differ",
                 decision.withColumn("ACT_RU_EXECUTION", "ACT_ID_", _ -> "tax"), "its tokens",
-                decision.withRow(ForgedRecord.row(Change.UPDATE, "CH_CASE", Map.of("NUMBER_", number, "STATUS_", "GRANTED"))), "another status",
-                decision.withRow(ForgedRecord.row(Change.UPDATE, "CH_CASE", Map.of("NUMBER_", number, "APPLICANT_", "p-rogue"))), "whose case it is",
+                decision.withRow(ForgedRecord.row(
+                                Change.UPDATE, "CH_CASE", Map.of("NUMBER_", number, "STATUS_", "GRANTED"))),
+                        "another status",
+                decision.withRow(ForgedRecord.row(
+                                Change.UPDATE, "CH_CASE", Map.of("NUMBER_", number, "APPLICANT_", "p-rogue"))),
+                        "whose case it is",
                 decision.withRow(timer("tax")), "a timer that its model does not have");
 
         lies.forEach((lie, detail) -> assertRejected(signedByMarket(lie), Rule.ROWS, detail));
@@ -233,20 +249,50 @@ class RecordValidatorTest {
     }
 
     private RowImage timer(String element) {
-        Object execution = decision.opened().images("ACT_RU_TASK").filter(row -> row.change() == Change.INSERT).findFirst().orElseThrow().value("PROC_INST_ID_");
-        return ForgedRecord.row(Change.INSERT, "ACT_RU_JOB", Map.of(
-                "ID_", "planted", "TYPE_", "timer", "HANDLER_TYPE_", "timer-transition", "HANDLER_CFG_", element,
-                "PROCESS_INSTANCE_ID_", execution, "SUSPENSION_STATE_", 1, "PRIORITY_", 0));
+        Object execution = decision.opened()
+                .images("ACT_RU_TASK")
+                .filter(row -> row.change() == Change.INSERT)
+                .findFirst()
+                .orElseThrow()
+                .value("PROC_INST_ID_");
+        return ForgedRecord.row(
+                Change.INSERT,
+                "ACT_RU_JOB",
+                Map.of(
+                        "ID_",
+                        "planted",
+                        "TYPE_",
+                        "timer",
+                        "HANDLER_TYPE_",
+                        "timer-transition",
+                        "HANDLER_CFG_",
+                        element,
+                        "PROCESS_INSTANCE_ID_",
+                        execution,
+                        "SUSPENSION_STATE_",
+                        1,
+                        "PRIORITY_",
+                        0));
     }
 
     @Test
     void rowsOfVariablesAndFieldsMustBeThoseOfTheEvents() {
-        RowImage field = intercept(() -> engine.submit("second")).opened().images("CH_FIELD").findFirst().orElseThrow();
+        RowImage field = intercept(() -> engine.submit("second"))
+                .opened()
+                .images("CH_FIELD")
+                .findFirst()
+                .orElseThrow();
         Map<ForgedRecord, String> lies = Map.of(
-                decision.withColumn("ACT_RU_VARIABLE", "TEXT_", text -> text.equals("supplement") ? "grant" : text), "value of verdict",
+                decision.withColumn("ACT_RU_VARIABLE", "TEXT_", text -> text.equals("supplement") ? "grant" : text),
+                        "value of verdict",
                 decision.withColumn("ACT_RU_VARIABLE", "LONG_", _ -> 9L), "two values",
-                decision.withColumn("ACT_HI_VARINST", "TEXT_", text -> text.equals("supplement") ? "grant" : text), "two values",
-                decision.withRow(ForgedRecord.row(Change.UPDATE, "CH_FIELD", Map.of("CASE_NUMBER_", number, "FIELD_", field.key()[1], "COMMITMENT_", "other"))), "personal field");
+                decision.withColumn("ACT_HI_VARINST", "TEXT_", text -> text.equals("supplement") ? "grant" : text),
+                        "two values",
+                decision.withRow(ForgedRecord.row(
+                                Change.UPDATE,
+                                "CH_FIELD",
+                                Map.of("CASE_NUMBER_", number, "FIELD_", field.key()[1], "COMMITMENT_", "other"))),
+                        "personal field");
 
         lies.forEach((lie, detail) -> assertRejected(signedByMarket(lie), Rule.ROWS, detail));
         assertCaseStillCompletes();
@@ -257,56 +303,47 @@ class RecordValidatorTest {
         complete(AMR_LI, ASK_FOR_MORE);
         member.follow();
 
-        assertRejected(unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"type\":\"variable\"}"), Rule.AUTHORITY, "answer verdict");
+        assertRejected(
+                unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"type\":\"variable\"}"),
+                Rule.AUTHORITY,
+                "answer verdict");
     }
 
     @Test
     void caseCannotRunAnotherOrganisationsServiceUnderItsOwnName() {
-        ForgedRecord application = intercept(() -> engine.submit("second")).withColumn("CH_CASE", "SERVICE_", _ -> "other");
+        ForgedRecord application =
+                intercept(() -> engine.submit("second")).withColumn("CH_CASE", "SERVICE_", _ -> "other");
 
         assertRejected(member.sign(application, "portal"), Rule.ROWS, "another service");
     }
 
     @Test
     void ownerOfATaskCannotLeaveTheModel(@TempDir Path directory) {
- ignoreRows(directory);
+        ignoreRows(directory);
 
         assertRejected(
-                signed(
-                        decision.replace("\\[\"more\"]", "[\"granted\"]")
-                                .replace("\"element\":\"supplement\"", "\"element\":\"tax\"")),
+                signed(decision.replace("\\[\"more\"]", "[\"granted\"]")
+                        .replace("\"element\":\"supplement\"", "\"element\":\"tax\"")),
                 Rule.EVENTS,
                 "wrong-flow");
         assertRejected(
-                signed(decision.replace("\"element\":\"supplement\"", "\"element\":\"done\"")),
-                Rule.EVENTS,
-                "done");
-        assertRejected(
-                signed(decision.replace(".*\"element\":\"supplement\".*\n", "")),
-                Rule.EVENTS,
-                "not-continued");
-        assertRejected(
-                signed(decision.replace("\"model\":\"", "\"model\":\"x")),
-                Rule.EVENTS,
-                "model-not-deployed");
+                signed(decision.replace("\"element\":\"supplement\"", "\"element\":\"done\"")), Rule.EVENTS, "done");
+        assertRejected(signed(decision.replace(".*\"element\":\"supplement\".*\n", "")), Rule.EVENTS, "not-continued");
+        assertRejected(signed(decision.replace("\"model\":\"", "\"model\":\"x")), Rule.EVENTS, "model-not-deployed");
         assertCaseStillCompletes();
     }
 
     @Test
     void decisionCannotBeHiddenFromItsSigner() {
-        assertRejected(
-                signedByMarket(decision.replace("\"form\":\"[^\"]*\",", "")), Rule.EVENTS, "without saying so");
+        assertRejected(signedByMarket(decision.replace("\"form\":\"[^\"]*\",", "")), Rule.EVENTS, "without saying so");
         assertCaseStillCompletes();
     }
 
     @Test
     void rowsMustHoldTheCommittedValues() {
+        assertRejected(signedByMarket(decision.withColumn("ACT_HI_DETAIL", "TEXT_", _ -> "8")), Rule.VALUES, "score");
         assertRejected(
-                signedByMarket(decision.withColumn("ACT_HI_DETAIL", "TEXT_", _ -> "8")), Rule.VALUES, "score");
-        assertRejected(
-                signedByMarket(decision.withColumn("CH_FIELD", "COMMITMENT_", _ -> "other")),
-                Rule.VALUES,
-                "reason");
+                signedByMarket(decision.withColumn("CH_FIELD", "COMMITMENT_", _ -> "other")), Rule.VALUES, "reason");
     }
 
     @Test
@@ -336,17 +373,14 @@ class RecordValidatorTest {
                 "stated hash");
         assertRejected(signedByMarket(decision.replaceInLeaf("\"v\":4", "\"v\":5")), Rule.FORMAT, "version");
         assertRejected(signedByMarket(decision.replaceInLeaf("business", "genesis")), Rule.FORMAT, "kind");
-        assertRejected(
-                signedByMarket(decision.replace("\"case\":\"", "\"case\":\"x")), Rule.FORMAT, "different cases");
-        assertRejected(
-                signedByMarket(decision.withPerson(Optional.of("p-wang"))), Rule.FORMAT, "different users");
+        assertRejected(signedByMarket(decision.replace("\"case\":\"", "\"case\":\"x")), Rule.FORMAT, "different cases");
+        assertRejected(signedByMarket(decision.withPerson(Optional.of("p-wang"))), Rule.FORMAT, "different users");
         assertRejected(
                 signedByMarket(decision.withRow(salt).withColumn("CH_CASE_SALT", "NUMBER_", _ -> number)),
                 Rule.FORMAT,
                 "salt");
         assertRejected(
-                signedByMarket(
-                        decision.replaceInLeaf("\"published\":\\[]", "\"published\":[{\"type\":\"status\"}]")),
+                signedByMarket(decision.replaceInLeaf("\"published\":\\[]", "\"published\":[{\"type\":\"status\"}]")),
                 Rule.EVENTS,
                 "unreadable");
         assertCaseStillCompletes();
@@ -358,7 +392,11 @@ class RecordValidatorTest {
         ForgedRecord deployment = intercept(() -> engine.models()
                 .deploy(analyst, "own", LicenceBundles.withoutPublicFacts().resources()));
         ForgedRecord own = decision.replace("\"org\":\"amr\"", "\"org\":\"psb\"");
-        RowImage model = reopen(entryOfFirstDeployment()).opened().images("ACT_GE_BYTEARRAY").findFirst().orElseThrow();
+        RowImage model = reopen(entryOfFirstDeployment())
+                .opened()
+                .images("ACT_GE_BYTEARRAY")
+                .findFirst()
+                .orElseThrow();
         RowImage edit = new RowImage(
                 model.table(),
                 RowImage.Change.UPDATE,
@@ -367,23 +405,36 @@ class RecordValidatorTest {
                 new Object[] {new byte[1]});
 
         assertRejected(member.sign(deployment, LIAR), Rule.APPROVAL, "approve release own ");
-        assertRejected(member.sign(deployment.replace("\"deployed\"", "\"changed\""), LIAR), Rule.APPROVAL, "approve release own ");
+        assertRejected(
+                member.sign(deployment.replace("\"deployed\"", "\"changed\""), LIAR),
+                Rule.APPROVAL,
+                "approve release own ");
         assertRejected(member.sign(own.withRow(edit), LIAR), Rule.SHARED_CHANGE, "what a release has deployed");
         assertRejected(
                 member.sign(own.withEvent("{\"role\":\"ADMINISTRATOR\",\"type\":\"modified\"}"), LIAR),
                 Rule.APPROVAL,
                 "approve repair " + number);
-        assertRejected(member.sign(own.withEvent("{\"shard\":true,\"type\":\"ledger-added\"}"), LIAR), Rule.SHARED_CHANGE, "shard");
+        assertRejected(
+                member.sign(own.withEvent("{\"shard\":true,\"type\":\"ledger-added\"}"), LIAR),
+                Rule.SHARED_CHANGE,
+                "shard");
     }
 
     @Test
     void approvedReleaseDeploysOnlyItsOwnFiles() {
         Actor analyst = TestActors.person("p-rogue", "psb", Actor.Role.ANALYST);
-        ForgedRecord release = intercept(() -> engine.models().deploy(analyst, "licence", LicenceBundles.withoutPublicFacts().resources()));
+        ForgedRecord release = intercept(() -> engine.models()
+                .deploy(analyst, "licence", LicenceBundles.withoutPublicFacts().resources()));
         member.approve(member.validate(member.sign(release, LIAR)).orElseThrow().detail());
 
-        assertRejected(member.sign(release.withColumn("ACT_GE_BYTEARRAY", "BYTES_", _ -> new byte[1]), LIAR), Rule.APPROVAL, "approve release");
-        assertRejected(member.sign(release.withColumn("ACT_RE_PROCDEF", "KEY_", _ -> "land"), LIAR), Rule.ROWS, "does not belong to the release");
+        assertRejected(
+                member.sign(release.withColumn("ACT_GE_BYTEARRAY", "BYTES_", _ -> new byte[1]), LIAR),
+                Rule.APPROVAL,
+                "approve release");
+        assertRejected(
+                member.sign(release.withColumn("ACT_RE_PROCDEF", "KEY_", _ -> "land"), LIAR),
+                Rule.ROWS,
+                "does not belong to the release");
         assertRejected(member.sign(release, "market", Optional.of(LIAR)), Rule.AUTHORITY, "owns the service");
 
         assertThat(member.validate(member.sign(release, LIAR))).isEmpty();
@@ -392,12 +443,18 @@ class RecordValidatorTest {
     @Test
     void organisationCannotDateItsCasesAheadOrBehind() {
         member.limitSkew(Duration.ofMinutes(15));
-        assertThat(member.validate(signedByMarket(decision))).as("two organisations agree on its time").isEmpty();
+        assertThat(member.validate(signedByMarket(decision)))
+                .as("two organisations agree on its time")
+                .isEmpty();
 
         for (String year : List.of("2001", "2099")) {
-            ForgedRecord redated = eventOnly("{\"type\":\"clock-escalated\"}").replaceInLeaf("\"time\":\"\\d{4}", "\"time\":\"" + year);
+            ForgedRecord redated = eventOnly("{\"type\":\"clock-escalated\"}")
+                    .replaceInLeaf("\"time\":\"\\d{4}", "\"time\":\"" + year);
             assertRejected(member.sign(redated, LIAR), Rule.TIME, "the organisations agree on");
-            assertRejected(unsignedEvent("{\"at\":\"" + year + "-01-01T00:00:00Z\",\"type\":\"clock-escalated\"}"), Rule.TIME, "the organisations agree on");
+            assertRejected(
+                    unsignedEvent("{\"at\":\"" + year + "-01-01T00:00:00Z\",\"type\":\"clock-escalated\"}"),
+                    Rule.TIME,
+                    "the organisations agree on");
         }
     }
 
@@ -427,7 +484,8 @@ class RecordValidatorTest {
         assertThat(member.restart()).isEqualTo(engine.ledger.head().size());
         assertRejected(
                 signedByMarket(decision.withId(UUID.randomUUID()).replace(".*\"(entered|variable)\".*\n", "")),
-                Rule.ROWS, "exists");
+                Rule.ROWS,
+                "exists");
         assertRejected(unsignedEvent("{\"element\":\"tax\",\"type\":\"passed\"}"), Rule.EVENTS, "tax");
         assertCaseStillCompletes();
     }
@@ -448,13 +506,12 @@ class RecordValidatorTest {
 
     @Test
     void onlyTheModelGivesACaseItsOutcome(@TempDir Path directory) {
- ignoreRows(directory);
+        ignoreRows(directory);
 
         String granted = "{\"facts\":{\"status\":\"GRANTED\"},\"type\":\"status\"}";
 
         assertRejected(unsignedEvent(granted), Rule.EVENTS, "no step sets the status GRANTED");
-        assertRejected(
-                signed(decision.withEvent(granted)), Rule.EVENTS, "no step sets the status GRANTED");
+        assertRejected(signed(decision.withEvent(granted)), Rule.EVENTS, "no step sets the status GRANTED");
     }
 
     @Test
@@ -479,7 +536,11 @@ class RecordValidatorTest {
 
     @Test
     void honestLeaderNoticesWhatASignerHasSlippedIntoItsRecord() {
-        String jws = reopen(signedByMarket(decision)).opened().signature(Role.USER).orElseThrow().jws();
+        String jws = reopen(signedByMarket(decision))
+                .opened()
+                .signature(Role.USER)
+                .orElseThrow()
+                .jws();
 
         assertThat(MemberSignature.parse(jws + "\",\"key\":\"x")).isEmpty();
         assertThat(member.precheck(signedByMarket(decision.replace("\\{\"actor\":\\{", "$0\"key\":\"x\","))))

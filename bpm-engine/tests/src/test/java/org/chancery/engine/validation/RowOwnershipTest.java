@@ -1,38 +1,46 @@
 package org.chancery.engine.validation;
-import org.chancery.ledger.Violation;
-import java.time.Instant;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.chancery.ledger.Leaf;
-import org.chancery.engine.fixtures.ValidatingMember;
-import org.chancery.engine.gate.ForgedRecord;
-import java.util.Optional;
-import org.chancery.engine.fixtures.SharedEngine;
-import org.junit.jupiter.api.Test;
-import org.chancery.ledger.LedgerEntry;
-import org.chancery.engine.api.account.OrganisationService;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.UUID;
-import java.util.Map;
-import java.util.HashMap;
-import org.chancery.engine.fixtures.TestActors;
-import org.chancery.engine.cases.LicenceBundles;
-import org.junit.jupiter.api.BeforeEach;
-import org.chancery.engine.rowimage.RowImage;
-import java.util.List;
-import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import org.chancery.engine.rowimage.RowImage.Change;
-import org.chancery.ledger.Violation.Rule;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
 import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestActors;
+import org.chancery.engine.fixtures.ValidatingMember;
+import org.chancery.engine.gate.ForgedRecord;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.RowImage.Change;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.Violation;
+import org.chancery.ledger.Violation.Rule;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The organisation {@code police} leads, and writes rows that belong to others, or that would stop their databases (I14). */
 class RowOwnershipTest {
     private static final String LIAR = "police";
-    private static final Map<String, Set<String>> MEMBERS =
-            Map.of("portal", Set.of("public"), "market", Set.of("amr", "service:licence"), "revenue", Set.of("tax"), LIAR, Set.of("psb"));
+    private static final Map<String, Set<String>> MEMBERS = Map.of(
+            "portal",
+            Set.of("public"),
+            "market",
+            Set.of("amr", "service:licence"),
+            "revenue",
+            Set.of("tax"),
+            LIAR,
+            Set.of("psb"));
     private static final byte[] SECRET = {1};
 
     private final SharedEngine engine = SharedEngine.borrow(LicenceBundles.withoutHandler(), LicenceBundles.checks());
@@ -48,9 +56,11 @@ class RowOwnershipTest {
         engine.service(OrganisationService.class).enrol(List.of(AMR_LI));
         number = engine.submit("first");
         Leaf last = engine.ledger.leaf(engine.ledger.head().size() - 1);
-        application = ForgedRecord.of(engine.ledger.cipher(), new LedgerEntry(last.id(), last.publicPart(), last.privatePart()));
+        application = ForgedRecord.of(
+                engine.ledger.cipher(), new LedgerEntry(last.id(), last.publicPart(), last.privatePart()));
         member.follow();
-        blank = intercept(() -> engine.service(OrganisationService.class).enrol(List.of(TestActors.TAX_ZHAO))).withoutRows();
+        blank = intercept(() -> engine.service(OrganisationService.class).enrol(List.of(TestActors.TAX_ZHAO)))
+                .withoutRows();
     }
 
     @AfterEach
@@ -85,13 +95,26 @@ class RowOwnershipTest {
     }
 
     private static RowImage account(String person, String department, long sequence) {
-        Map<String, Object> values = new HashMap<>(Map.of("PERSON_", person, "SEQUENCE_", sequence, "STATE_", "MANAGED", "CIPHERTEXT_", SECRET));
+        Map<String, Object> values = new HashMap<>(
+                Map.of("PERSON_", person, "SEQUENCE_", sequence, "STATE_", "MANAGED", "CIPHERTEXT_", SECRET));
         values.put("ORG_", department);
         return insert("CH_ACCOUNT", values);
     }
 
     private static RowImage passkey(String person) {
-        return insert("CH_PASSKEY", Map.of("ID_", "key of " + person, "PERSON_", person, "CIPHERTEXT_", SECRET, "ADDED_AT_", 1, "COUNT_", 0));
+        return insert(
+                "CH_PASSKEY",
+                Map.of(
+                        "ID_",
+                        "key of " + person,
+                        "PERSON_",
+                        person,
+                        "CIPHERTEXT_",
+                        SECRET,
+                        "ADDED_AT_",
+                        1,
+                        "COUNT_",
+                        0));
     }
 
     private Object keyOf(String table) {
@@ -114,19 +137,49 @@ class RowOwnershipTest {
         assertRejected(Rule.AUTHORITY, "belongs to portal", account(FOUNDER.personId(), "psb", 1));
         assertRejected(Rule.AUTHORITY, "CH_PASSKEY belongs to market", passkey(AMR_LI.personId()));
         assertRejected(Rule.AUTHORITY, "CH_PASSKEY belongs to portal", passkey(FOUNDER.personId()));
-        assertRejected(Rule.AUTHORITY, "CH_STAFF belongs to market", update("CH_STAFF", Map.of("PERSON_ID_", AMR_LI.personId(), "ROLES_", "ADMINISTRATOR")));
-        assertRejected(Rule.AUTHORITY, "CH_STAFF belongs to market", update("CH_STAFF", Map.of("PERSON_ID_", AMR_LI.personId(), "ORG_", "psb")));
+        assertRejected(
+                Rule.AUTHORITY,
+                "CH_STAFF belongs to market",
+                update("CH_STAFF", Map.of("PERSON_ID_", AMR_LI.personId(), "ROLES_", "ADMINISTRATOR")));
+        assertRejected(
+                Rule.AUTHORITY,
+                "CH_STAFF belongs to market",
+                update("CH_STAFF", Map.of("PERSON_ID_", AMR_LI.personId(), "ORG_", "psb")));
     }
 
     @Test
     void onlyItsOwnerChangesACase() {
         ForgedRecord claim = intercept(() -> engine.tasks().claim(AMR_LI, engine.task(AMR_LI, number)));
 
-        assertThat(member.validate(member.sign(claim, LIAR, Optional.of("market")))).map(Violation::detail).contains("a case belongs to market");
-        assertRejected(Rule.AUTHORITY, "CH_CASE belongs to market", update("CH_CASE", Map.of("NUMBER_", number, "TITLE_", "Other")));
-        assertRejected(Rule.AUTHORITY, "ACT_RU_TASK belongs to market", update("ACT_RU_TASK", Map.of("ID_", keyOf("ACT_RU_TASK"), "ASSIGNEE_", "p-rogue")));
-        assertRejected(Rule.AUTHORITY, "ACT_RU_VARIABLE belongs to market", ForgedRecord.row(Change.DELETE, "ACT_RU_VARIABLE", Map.of("ID_", keyOf("ACT_RU_VARIABLE"))));
-        assertRejected(Rule.AUTHORITY, "CH_PARTY belongs to market", insert("CH_PARTY", Map.of("CASE_NUMBER_", number, "PARTY_", "buyer", "REPLACEMENTS_", 0, "PERSON_ID_", "p-rogue")));
+        assertThat(member.validate(member.sign(claim, LIAR, Optional.of("market"))))
+                .map(Violation::detail)
+                .contains("a case belongs to market");
+        assertRejected(
+                Rule.AUTHORITY,
+                "CH_CASE belongs to market",
+                update("CH_CASE", Map.of("NUMBER_", number, "TITLE_", "Other")));
+        assertRejected(
+                Rule.AUTHORITY,
+                "ACT_RU_TASK belongs to market",
+                update("ACT_RU_TASK", Map.of("ID_", keyOf("ACT_RU_TASK"), "ASSIGNEE_", "p-rogue")));
+        assertRejected(
+                Rule.AUTHORITY,
+                "ACT_RU_VARIABLE belongs to market",
+                ForgedRecord.row(Change.DELETE, "ACT_RU_VARIABLE", Map.of("ID_", keyOf("ACT_RU_VARIABLE"))));
+        assertRejected(
+                Rule.AUTHORITY,
+                "CH_PARTY belongs to market",
+                insert(
+                        "CH_PARTY",
+                        Map.of(
+                                "CASE_NUMBER_",
+                                number,
+                                "PARTY_",
+                                "buyer",
+                                "REPLACEMENTS_",
+                                0,
+                                "PERSON_ID_",
+                                "p-rogue")));
     }
 
     @Test
@@ -134,18 +187,37 @@ class RowOwnershipTest {
         assertRejected(
                 Rule.AUTHORITY,
                 "refers to belongs to market",
-                insert("ACT_RU_INCIDENT", Map.of("ID_", "own", "REV_", 1, "INCIDENT_TIMESTAMP_", Instant.EPOCH, "INCIDENT_TYPE_", "x", "PROC_INST_ID_", keyOf("ACT_RU_EXECUTION"))));
+                insert(
+                        "ACT_RU_INCIDENT",
+                        Map.of(
+                                "ID_",
+                                "own",
+                                "REV_",
+                                1,
+                                "INCIDENT_TIMESTAMP_",
+                                Instant.EPOCH,
+                                "INCIDENT_TYPE_",
+                                "x",
+                                "PROC_INST_ID_",
+                                keyOf("ACT_RU_EXECUTION"))));
     }
 
     @Test
     void nobodyAloneChangesWhatAllShare() {
-        assertRejected(Rule.APPROVAL, "approve entry chancery.calendar 2099 x", insert("CH_REGISTER", Map.of("REGISTER_", "chancery.calendar", "KEY_", "2099", "VALUE_", "x")));
-        assertRejected(Rule.SHARED_CHANGE, "no organisation", insert("ACT_GE_PROPERTY", Map.of("NAME_", "x", "VALUE_", "x", "REV_", 1)));
+        assertRejected(
+                Rule.APPROVAL,
+                "approve entry chancery.calendar 2099 x",
+                insert("CH_REGISTER", Map.of("REGISTER_", "chancery.calendar", "KEY_", "2099", "VALUE_", "x")));
+        assertRejected(
+                Rule.SHARED_CHANGE,
+                "no organisation",
+                insert("ACT_GE_PROPERTY", Map.of("NAME_", "x", "VALUE_", "x", "REV_", 1)));
     }
 
     @Test
     void countersOnlyAdvanceByOne() {
-        assertThat(write(insert("CH_COUNTER", Map.of("NAME_", "titles", "VALUE_", 1)))).isEmpty();
+        assertThat(write(insert("CH_COUNTER", Map.of("NAME_", "titles", "VALUE_", 1))))
+                .isEmpty();
 
         assertRejected(Rule.ROWS, "counter", update("CH_COUNTER", Map.of("NAME_", "titles", "VALUE_", 0)));
         assertRejected(Rule.ROWS, "counter", ForgedRecord.row(Change.DELETE, "CH_COUNTER", Map.of("NAME_", "titles")));
@@ -162,12 +234,20 @@ class RowOwnershipTest {
         assertRejected(Rule.ROWS, "does not exist", update("CH_INCIDENT_NOTE", note));
         assertRejected(Rule.ROWS, "does not fit", insert("CH_INCIDENT_NOTE", tooLong));
         assertRejected(Rule.ROWS, "does not fit", insert("CH_INCIDENT_NOTE", Map.of("CAUSE_", "x")));
-        assertRejected(Rule.ROWS, "does not fit", insert("CH_INBOX_OPTION", Map.of("PERSON_ID_", "p", "OPTION_", "\0")));
+        assertRejected(
+                Rule.ROWS, "does not fit", insert("CH_INBOX_OPTION", Map.of("PERSON_ID_", "p", "OPTION_", "\0")));
         assertRejected(Rule.ROWS, "does not fit", insert("ACT_GE_BYTEARRAY", Map.of("ID_", "x", "REV_", 1L << 31)));
-        assertRejected(Rule.ROWS, "missing row", insert("ACT_GE_BYTEARRAY", Map.of("ID_", "x", "DEPLOYMENT_ID_", "none")));
-        assertRejected(Rule.ROWS, "still referred to", ForgedRecord.row(Change.DELETE, "ACT_RU_EXECUTION", Map.of("ID_", keyOf("ACT_RU_EXECUTION"))));
+        assertRejected(
+                Rule.ROWS, "missing row", insert("ACT_GE_BYTEARRAY", Map.of("ID_", "x", "DEPLOYMENT_ID_", "none")));
+        assertRejected(
+                Rule.ROWS,
+                "still referred to",
+                ForgedRecord.row(Change.DELETE, "ACT_RU_EXECUTION", Map.of("ID_", keyOf("ACT_RU_EXECUTION"))));
         assertRejected(Rule.ROWS, "marker", ForgedRecord.row(Change.DELETE, "CH_LEAF", Map.of("LEAF_", 1)));
-        assertRejected(Rule.ROWS, "archive", update("CH_ARCHIVE", Map.of("ID_", 0, "RECORDS_", 1, "MARKERS_FROM_", 1_000_000)));
+        assertRejected(
+                Rule.ROWS,
+                "archive",
+                update("CH_ARCHIVE", Map.of("ID_", 0, "RECORDS_", 1, "MARKERS_FROM_", 1_000_000)));
 
         assertThat(write(insert("CH_INCIDENT_NOTE", note))).isEmpty();
     }

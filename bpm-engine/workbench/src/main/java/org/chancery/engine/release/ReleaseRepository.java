@@ -1,5 +1,4 @@
 package org.chancery.engine.release;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -22,6 +21,7 @@ import org.chancery.engine.api.workbench.ReleaseService.State;
 import org.chancery.engine.api.workbench.ReleaseService.Step;
 import org.chancery.engine.api.workbench.ReleaseService.Terms;
 import org.chancery.engine.draft.DraftRepository;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.Ledger;
 import tools.jackson.core.JacksonException;
@@ -66,7 +66,8 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static List<String> findDue(Connection connection, Instant now) {
         return Jdbc.strings(
                 connection,
-                "select ID_ from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?" + OwnedRows.andService(connection, "SERVICE_") + " order by ORDINAL_",
+                "select ID_ from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?"
+                        + OwnedRows.andService(connection, "SERVICE_") + " order by ORDINAL_",
                 State.APPROVED,
                 now);
     }
@@ -75,7 +76,8 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static boolean isCurrent(Connection connection, ModelRevisionRef.DeployedVersion version, Instant now) {
         return !Jdbc.exists(
                 connection,
-                "select 1 from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?" + OwnedRows.andService(connection, "SERVICE_")
+                "select 1 from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?"
+                        + OwnedRows.andService(connection, "SERVICE_")
                         + " union all select 1 from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ > ?",
                 State.APPROVED,
                 now,
@@ -87,7 +89,8 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static List<String> findDueMigrations(Connection connection, Instant now) {
         return Jdbc.strings(
                 connection,
-                "select ID_ from CH_RELEASE where STATE_ = ? and MIGRATE_AT_ <= ?" + OwnedRows.andService(connection, "SERVICE_") + " order by ORDINAL_",
+                "select ID_ from CH_RELEASE where STATE_ = ? and MIGRATE_AT_ <= ?"
+                        + OwnedRows.andService(connection, "SERVICE_") + " order by ORDINAL_",
                 State.IN_FORCE,
                 now);
     }

@@ -1,6 +1,4 @@
 package org.chancery.engine.release;
-import org.chancery.ledger.MemberScope;
-import java.util.Map;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -9,6 +7,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,6 +32,7 @@ import org.chancery.engine.shard.PrerequisiteRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.MemberScope;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -167,7 +167,8 @@ public final class ScheduledDeployer implements ReleaseScheduler {
     void requireJointApproval(ReleaseTransaction tx, Release release) {
         MemberScope scope = ledger.memberScope();
         if (scope.isShared()) {
-            String change = "release " + release.service() + " " + files(tx, release).hash();
+            String change =
+                    "release " + release.service() + " " + files(tx, release).hash();
             if (!scope.isApproved(change)) {
                 throw new EngineException.NotPermitted("consortium.not-approved", Map.of("line", "approve " + change));
             }

@@ -378,7 +378,8 @@ final class BackupRestorer {
                     group.fileFor(
                             id, MemberKey.loadOrCreate(voter.memberKey(), id).certificate()));
             files.tailMap(prefix + "log").forEach((path, bytes) -> {
-                if (path.startsWith(prefix + "log") || path.equals(prefix + voter.memberSecret().getFileName())) {
+                if (path.startsWith(prefix + "log")
+                        || path.equals(prefix + voter.memberSecret().getFileName())) {
                     DataFiles.writeDurably(voter.keys().resolve(path.substring(prefix.length())), bytes);
                 }
             });

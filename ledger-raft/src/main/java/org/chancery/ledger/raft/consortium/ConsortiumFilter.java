@@ -162,7 +162,10 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
                         store.size() + accepted.size(), term, entry.id(), entry.publicPart(), entry.privatePart());
                 Optional<Violation> violation = admit(candidate).map(ConsortiumFilter::sanitize);
                 if (violation.isPresent()) {
-                    rejected.add(candidate, leader.get().filter(voter -> isAnswerable(voter, violation.get())), violation.get());
+                    rejected.add(
+                            candidate,
+                            leader.get().filter(voter -> isAnswerable(voter, violation.get())),
+                            violation.get());
                     return Optional.of(new Rejection(position, violation.get()));
                 }
             }
@@ -175,8 +178,10 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
     /** A leader cannot check everything before it proposes an entry that another organisation has executed. */
     private boolean isAnswerable(String leader, Violation violation) {
         return violation.executor().isEmpty()
-                || violation.executor()
-                        .equals(roster.flatMap(known -> known.findByNode(leader)).map(MemberRoster.Member::name));
+                || violation
+                        .executor()
+                        .equals(roster.flatMap(known -> known.findByNode(leader))
+                                .map(MemberRoster.Member::name));
     }
 
     /** Validates a leaf, and adds it to {@link #accepted} unless it is invalid or a duplicate. */

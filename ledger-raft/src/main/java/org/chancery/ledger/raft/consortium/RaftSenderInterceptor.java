@@ -1,6 +1,4 @@
 package org.chancery.ledger.raft.consortium;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.chancery.ledger.raft.transport.RpcRequestCodec;
 
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -15,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.RaftProtos.TransferLeadershipRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -23,6 +22,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
+import org.chancery.ledger.raft.transport.RpcRequestCodec;
 
 /**
  * Ties Raft messages to the certificate that sent them, once the ledger has a roster. A voter can then neither speak in
@@ -89,7 +89,7 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
                                 .contains(transfer.getNewLeader().getId().toStringUtf8());
             case RaftClientRequestProto request ->
                 (request.hasRead() || request.hasStaleRead() || !isMainLedger(request.getRpcRequest()))
- && namesNoOtherSender(request.getMessage().getContent(), sender);
+                        && namesNoOtherSender(request.getMessage().getContent(), sender);
             default -> true;
         };
     }

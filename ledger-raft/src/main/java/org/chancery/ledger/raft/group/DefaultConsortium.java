@@ -1,13 +1,11 @@
 package org.chancery.ledger.raft.group;
-import java.security.SecureRandom;
-import java.util.HexFormat;
-import java.nio.file.Path;
-import org.chancery.ledger.raft.storage.DataFiles;
-import java.io.IOException;
-import org.chancery.ledger.log.KeystoreSecret;
 
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,10 +21,12 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.RejectedEntry;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.raft.consortium.ConsortiumFilter;
 import org.chancery.ledger.raft.consortium.RosterFile;
 import org.chancery.ledger.raft.consortium.RosterRecord;
 import org.chancery.ledger.raft.membership.MemberKey;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.ledger.verify.SignedRoster;
 import org.slf4j.Logger;
@@ -89,12 +89,13 @@ final class DefaultConsortium implements Consortium {
     private static byte[] loadOrCreateSecret(Path file) {
         try {
             if (DataFiles.read(file).isEmpty()) {
-byte[] random = new byte[SECRET_BYTES];
-new SecureRandom().nextBytes(random);
-String created = HexFormat.of().formatHex(random);
+                byte[] random = new byte[SECRET_BYTES];
+                new SecureRandom().nextBytes(random);
+                String created = HexFormat.of().formatHex(random);
                 DataFiles.writeDurably(file, KeystoreSecret.wrapPassword(file, created));
             }
-            char[] stored = KeystoreSecret.unwrapPassword(file, DataFiles.read(file).orElseThrow());
+            char[] stored =
+                    KeystoreSecret.unwrapPassword(file, DataFiles.read(file).orElseThrow());
             return HexFormat.of().parseHex(new String(stored));
         } catch (IOException | IllegalArgumentException e) {
             throw new LedgerException.Unavailable(file + " cannot be used. Copy it from a backup of this node", e);

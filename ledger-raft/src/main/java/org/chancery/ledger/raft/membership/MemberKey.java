@@ -1,5 +1,4 @@
 package org.chancery.ledger.raft.membership;
-import org.chancery.ledger.proof.Es256;
 
 import static org.chancery.ledger.log.FileSigningKey.passwordFile;
 
@@ -45,6 +44,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.KeystoreSecret;
+import org.chancery.ledger.proof.Es256;
 import org.chancery.ledger.raft.storage.DataFiles;
 
 /**

@@ -1,8 +1,8 @@
 package org.chancery.ledger.raft.transport;
-import java.util.stream.Stream;
-import java.util.Optional;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** Frames RPC requests between members. A prefix distinguishes them from leaf requests ({@link LeafTransfer}). */
@@ -38,8 +38,6 @@ public final class RpcRequestCodec {
         }
         String[] line = request.substring(PREFIX.length, end).toStringUtf8().split("@", 2);
         return new Request(
-                line[0],
-                Stream.of(line).skip(1).findFirst(),
-                request.substring(Math.min(end + 1, request.size())));
+                line[0], Stream.of(line).skip(1).findFirst(), request.substring(Math.min(end + 1, request.size())));
     }
 }

@@ -40,7 +40,8 @@ class LoginConfiguration {
                 ledger.messaging(),
                 () -> ledger.status().peers().stream()
                         .map(LedgerStatus.Peer::id)
-                        .toList(), () -> ledger.memberScope().isShared());
+                        .toList(),
+                () -> ledger.memberScope().isShared());
     }
 
     @Bean

@@ -1,14 +1,15 @@
 package org.chancery.console.security;
-import java.util.Optional;
-import org.chancery.engine.api.crypto.AesGcm;
-import java.util.UUID;
+
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.ledger.Consortium;
+import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.GroupCipher;
-import java.security.GeneralSecurityException;
-import org.chancery.ledger.Consortium;
-import java.util.List;
 
 /**
  * Encrypts tickets with the group key, so that every node accepts them. On a shared ledger it uses this organisation's

@@ -1,10 +1,10 @@
 package org.chancery.console.security;
-import java.util.function.BooleanSupplier;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.chancery.ledger.ClusterMessaging;
@@ -27,13 +27,14 @@ record PeerBroadcaster(Optional<ClusterMessaging> messaging, Supplier<List<Strin
     }
 
     void registerHandler(String topic, UnaryOperator<byte[]> handler) {
-        messaging.ifPresent(cluster -> cluster.registerHandler(topic, request -> shared.getAsBoolean() ? new byte[0] : handler.apply(request)));
+        messaging.ifPresent(cluster -> cluster.registerHandler(
+                topic, request -> shared.getAsBoolean() ? new byte[0] : handler.apply(request)));
     }
 
     /** Sends a request to all peers in parallel, without blocking. An unreachable peer yields an empty result. */
     List<CompletableFuture<Optional<byte[]>>> broadcast(String topic, byte[] request, Duration timeout) {
         return messaging.stream()
-.filter(_ -> !shared.getAsBoolean())
+                .filter(_ -> !shared.getAsBoolean())
                 .flatMap(cluster -> names.get().stream()
                         .filter(name -> !name.equals(cluster.self()))
                         .map(name -> CompletableFuture.supplyAsync(

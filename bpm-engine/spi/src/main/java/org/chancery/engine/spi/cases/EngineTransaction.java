@@ -1,5 +1,4 @@
 package org.chancery.engine.spi.cases;
-import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -13,6 +12,7 @@ import org.chancery.engine.api.account.OrganisationService;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.ledger.MemberScope;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**

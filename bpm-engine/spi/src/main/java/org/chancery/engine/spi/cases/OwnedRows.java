@@ -1,4 +1,5 @@
 package org.chancery.engine.spi.cases;
+
 import java.sql.Connection;
 import org.chancery.ledger.MemberScope;
 
@@ -46,14 +47,19 @@ public final class OwnedRows {
         EngineTransaction transaction = EngineTransaction.of(connection);
         MemberScope scope = transaction.memberScope();
         return !scope.isShared()
-                || transaction.cases().findByNumber(number).map(file -> scope.ownsService(file.service())).orElse(scope.isPortal());
+                || transaction
+                        .cases()
+                        .findByNumber(number)
+                        .map(file -> scope.ownsService(file.service()))
+                        .orElse(scope.isPortal());
     }
 
     /** For {@code ACT_RU_JOB}. A timer that opens cases belongs to its service. */
     public static String andJob(MemberScope scope) {
         return scope.isShared()
-                ? " and " + scope.serviceCondition("coalesce((select own.SERVICE_ from CH_CASE own where own.ROOT_ID_ = "
-                        + rootOf("ACT_RU_JOB.PROCESS_INSTANCE_ID_") + "), ACT_RU_JOB.PROCESS_DEF_KEY_)")
+                ? " and "
+                        + scope.serviceCondition("coalesce((select own.SERVICE_ from CH_CASE own where own.ROOT_ID_ = "
+                                + rootOf("ACT_RU_JOB.PROCESS_INSTANCE_ID_") + "), ACT_RU_JOB.PROCESS_DEF_KEY_)")
                 : "";
     }
 

@@ -1,4 +1,5 @@
 package org.chancery.engine.spi.conformance;
+
 import org.chancery.ledger.Violation;
 
 /** A record breaks a rule of the consortium. The detail must hold no personal data. */

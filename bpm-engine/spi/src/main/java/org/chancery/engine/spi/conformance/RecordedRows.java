@@ -1,7 +1,8 @@
 package org.chancery.engine.spi.conformance;
+
 import java.util.List;
-import org.chancery.ledger.MemberScope;
 import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.ledger.MemberScope;
 
 /** A record that an organisation has executed on a shared ledger, with the rows before and after it. It is untrusted input. */
 public interface RecordedRows {

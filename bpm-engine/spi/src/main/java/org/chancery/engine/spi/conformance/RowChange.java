@@ -1,8 +1,9 @@
 package org.chancery.engine.spi.conformance;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The net effect of a record on one row.
@@ -47,6 +48,7 @@ public record RowChange(Optional<Row> before, Optional<Row> after) {
         return !isInsert()
                 && !isDelete()
                 && Stream.of(columns)
-                        .anyMatch(column -> !Objects.deepEquals(before.orElseThrow().get(column), row().get(column)));
+                        .anyMatch(column ->
+                                !Objects.deepEquals(before.orElseThrow().get(column), row().get(column)));
     }
 }

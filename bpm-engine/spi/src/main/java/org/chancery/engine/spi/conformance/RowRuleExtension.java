@@ -1,4 +1,5 @@
 package org.chancery.engine.spi.conformance;
+
 import org.chancery.engine.api.module.EngineModule;
 
 /**

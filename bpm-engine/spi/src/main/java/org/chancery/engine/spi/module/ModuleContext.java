@@ -1,5 +1,5 @@
 package org.chancery.engine.spi.module;
-import org.chancery.engine.spi.cases.OwnedRows;
+
 import java.time.Clock;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -7,6 +7,7 @@ import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.erasure.SubjectErasure;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.task.UserTaskService;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.model.DeployedModels;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.record.ParsedRecord;
@@ -59,7 +60,8 @@ public interface ModuleContext {
 
     /** Returns whether this node should do background work now, for a task that has its own thread. */
     default boolean runsBackgroundWork() {
-        return ledger().writableTerm().isPresent() || ledger().memberScope().isShared() && ledger().status().quorum();
+        return ledger().writableTerm().isPresent()
+                || ledger().memberScope().isShared() && ledger().status().quorum();
     }
 
     /** Takes what closes the module's files and threads when the shard stops. A sandbox engine does not run them. */

@@ -48,15 +48,18 @@ public final class PersonalFieldCipher {
     }
 
     /** Like {@link #decrypt}, but also empty if the value is not the one to which its record has committed. */
-    public static Optional<String> decryptCommitted(byte[] key, String caseNumber, String field, byte[] ciphertext, String commitment) {
+    public static Optional<String> decryptCommitted(
+            byte[] key, String caseNumber, String field, byte[] ciphertext, String commitment) {
         return decryptWithSalt(key, caseNumber, field, ciphertext)
-                .filter(found -> commitment(found.salt().bytes(), caseNumber, field, found.text()).equals(commitment))
+                .filter(found -> commitment(found.salt().bytes(), caseNumber, field, found.text())
+                        .equals(commitment))
                 .map(PersonalField::text);
     }
 
     /** Returns whether both the ciphertext and the commitment are of this value. */
     public static boolean holds(byte[] key, String caseNumber, String field, Encrypted stored, String value) {
-        return decryptCommitted(key, caseNumber, field, stored.ciphertext(), stored.commitment()).equals(Optional.of(value));
+        return decryptCommitted(key, caseNumber, field, stored.ciphertext(), stored.commitment())
+                .equals(Optional.of(value));
     }
 
     /** Decrypts the value together with its salt, so that a third party can verify the commitment. */

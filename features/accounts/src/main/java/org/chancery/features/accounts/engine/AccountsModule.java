@@ -1,7 +1,4 @@
 package org.chancery.features.accounts.engine;
-import org.chancery.engine.spi.conformance.RecordedRows;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
-import org.chancery.engine.spi.conformance.RowRuleExtension;
 
 import java.sql.Connection;
 import java.util.List;
@@ -13,6 +10,9 @@ import org.chancery.engine.api.node.EngineServices;
 import org.chancery.engine.api.task.FieldAnnotation;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.module.ModuleContext;
@@ -33,7 +33,8 @@ import org.chancery.features.registers.BalanceExtension;
 
 /** Connects books and payments to the engine. */
 public final class AccountsModule
-        implements ServiceExtension, RowRuleExtension,
+        implements ServiceExtension,
+                RowRuleExtension,
                 DeploymentExtension,
                 TemplateExtension,
                 CaseExtension,

@@ -1,8 +1,7 @@
 package org.chancery.features.accounts.engine;
-import java.sql.Connection;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.io.IOException;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import org.chancery.engine.api.RecordId;
 import org.chancery.engine.api.identity.CommandIdContext;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.disclosure.DataRequest.Channel;
 import org.chancery.engine.spi.module.ModuleContext;
@@ -111,15 +111,22 @@ final class BankExchange {
 
     /** A credit for a case continues it, which only its owner may do. */
     private List<Entry> findUntried(Connection connection, Declared declared) {
-        return new BankEntryRepository(connection, declared.book().name()).findUntried().stream()
-                .filter(entry -> entry.amount() > 0 && !entry.caseNumber().isEmpty()
-                        ? OwnedRows.ownsCase(connection, entry.caseNumber())
-                        : isCustodian(declared))
-                .toList();
+        return new BankEntryRepository(connection, declared.book().name())
+                .findUntried().stream()
+                        .filter(entry ->
+                                entry.amount() > 0 && !entry.caseNumber().isEmpty()
+                                        ? OwnedRows.ownsCase(connection, entry.caseNumber())
+                                        : isCustodian(declared))
+                        .toList();
     }
 
     private void sendOrders(Bank bank) throws IOException {
-        List<Row> ordered = context.transactions().run(connection -> new PaymentRepository(connection).findOrdered().stream().filter(order -> new BookRepository(connection).find(order.book()).stream().allMatch(this::isCustodian)).toList());
+        List<Row> ordered = context.transactions()
+                .run(connection -> new PaymentRepository(connection)
+                        .findOrdered().stream()
+                                .filter(order -> new BookRepository(connection)
+                                        .find(order.book()).stream().allMatch(this::isCustodian))
+                                .toList());
         problems.removeIf(problem -> problem.code().equals("bank.not-final")
                 && ordered.stream().noneMatch(order -> order.id().equals(problem.subject())));
         if (ordered.isEmpty()) {
@@ -297,8 +304,7 @@ final class BankExchange {
     }
 
     synchronized void matchEntries(Declared declared) {
-        for (Entry untried :
-                context.transactions().run(connection -> findUntried(connection, declared))) {
+        for (Entry untried : context.transactions().run(connection -> findUntried(connection, declared))) {
             try {
                 reconcile(
                         declared,

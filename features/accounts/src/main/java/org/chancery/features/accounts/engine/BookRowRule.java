@@ -1,24 +1,25 @@
 package org.chancery.features.accounts.engine;
-import org.chancery.features.accounts.BookApprovalService;
-import java.util.List;
-import org.chancery.engine.spi.conformance.RowChange;
-import java.util.Map;
-import org.chancery.features.accounts.BookService;
-import org.chancery.engine.spi.record.ParsedTransition;
-import java.util.Objects;
-import org.chancery.features.accounts.PaymentService;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.Optional;
-import java.util.HashMap;
-import org.chancery.engine.spi.conformance.RecordedRows;
-import org.chancery.features.accounts.Book;
-import tools.jackson.databind.JsonNode;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
-import org.chancery.ledger.Violation.Rule;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.features.accounts.Book;
+import org.chancery.features.accounts.BookApprovalService;
+import org.chancery.features.accounts.BookService;
+import org.chancery.features.accounts.PaymentService;
 import org.chancery.features.accounts.engine.BalanceRepository.Balance;
+import org.chancery.ledger.Violation.Rule;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the rows of books in a record with its events. The owner of a service that a book lists as a writer may move
@@ -59,12 +60,19 @@ record BookRowRule(RecordedRows record) {
                 stated.add(toStated(event, event.members()));
             }
             switch (event.type()) {
-                case "transfers-imported" -> event.members().path("transfers").forEach(one -> stated.add(toStated(event, one)));
+                case "transfers-imported" ->
+                    event.members().path("transfers").forEach(one -> stated.add(toStated(event, one)));
                 case "book-declared" ->
-                    require(record.find("CH_BOOK", event.text("book")).row().text("FILE_").equals(event.text("text")),
-                            Rule.ROWS, "it does not store the declaration that it states");
+                    require(
+                            record.find("CH_BOOK", event.text("book"))
+                                    .row()
+                                    .text("FILE_")
+                                    .equals(event.text("text")),
+                            Rule.ROWS,
+                            "it does not store the declaration that it states");
                 case "payment-received" -> checkTaken(event, List.of(event.text("entry")));
-                case "entries-regrouped" -> checkTaken(event, ParsedTransition.texts(event.members().path("entries")));
+                case "entries-regrouped" ->
+                    checkTaken(event, ParsedTransition.texts(event.members().path("entries")));
                 default -> {}
             }
         }
@@ -76,7 +84,8 @@ record BookRowRule(RecordedRows record) {
             if (!proposal.isInsert()
                     || !row.text("KIND_").equals(BookApprovalService.Kind.ORDER.name())
                     || !row.text("PROPOSER_").isEmpty()
-                    || findEvent("payment-ordered", row.text("BOOK_"), "payment", row.text("ID_")).isEmpty()) {
+                    || findEvent("payment-ordered", row.text("BOOK_"), "payment", row.text("ID_"))
+                            .isEmpty()) {
                 requireCustodian(row.text("BOOK_"));
             }
         }
@@ -96,7 +105,9 @@ record BookRowRule(RecordedRows record) {
 
     private Optional<ParsedTransition> findEvent(String types, String book, String member, String value) {
         return record.events().stream()
-                .filter(event -> event.type().matches(types) && event.text("book").equals(book) && event.text(member).equals(value))
+                .filter(event -> event.type().matches(types)
+                        && event.text("book").equals(book)
+                        && event.text(member).equals(value))
                 .findFirst();
     }
 
@@ -139,7 +150,12 @@ record BookRowRule(RecordedRows record) {
     private boolean isReconciliation(Stated transfer) {
         return Book.BUILT_IN.containsAll(List.of(transfer.from(), transfer.to()))
                 && isCustodian(transfer.book())
-                && findEvent("statement-imported|payment-confirmed|entries-regrouped", transfer.book(), "book", transfer.book()).isPresent();
+                && findEvent(
+                                "statement-imported|payment-confirmed|entries-regrouped",
+                                transfer.book(),
+                                "book",
+                                transfer.book())
+                        .isPresent();
     }
 
     /** Each balance changes by exactly the transfers and reservations of the record. */
@@ -151,8 +167,10 @@ record BookRowRule(RecordedRows record) {
             add(unexplained, transfer.book(), transfer.reversal() ? transfer.from() : transfer.to(), amount, 0, 0);
         }
         for (RowChange step : record.changes("CH_BOOK_STEP")) {
-            step.before().filter(BookRowRule::isReserved)
-                    .ifPresent(row -> add(unexplained, row.text("BOOK_"), row.text("FROM_"), 0, 0, -row.number("AMOUNT_")));
+            step.before()
+                    .filter(BookRowRule::isReserved)
+                    .ifPresent(row ->
+                            add(unexplained, row.text("BOOK_"), row.text("FROM_"), 0, 0, -row.number("AMOUNT_")));
             if (step.after().filter(BookRowRule::isReserved).isPresent()) {
                 RowChange.Row row = step.row();
                 add(unexplained, row.text("BOOK_"), row.text("FROM_"), 0, 0, row.number("AMOUNT_"));
@@ -178,12 +196,18 @@ record BookRowRule(RecordedRows record) {
                     old.number("SPENT_") - row.number("SPENT_"),
                     old.number("RESERVED_") - row.number("RESERVED_"));
         }
-        require(unexplained.values().stream().allMatch(Balance.EMPTY::equals), Rule.ROWS, "its balances differ from its transfers");
+        require(
+                unexplained.values().stream().allMatch(Balance.EMPTY::equals),
+                Rule.ROWS,
+                "its balances differ from its transfers");
     }
 
-    private void add(Map<Account, Balance> totals, String book, String account, long received, long spent, long reserved) {
+    private void add(
+            Map<Account, Balance> totals, String book, String account, long received, long spent, long reserved) {
         if (bookOf(book).hasLimit(account)) {
-            totals.compute(new Account(book, account), (_, sum) -> Objects.requireNonNullElse(sum, Balance.EMPTY).plus(received, spent, reserved));
+            totals.compute(
+                    new Account(book, account),
+                    (_, sum) -> Objects.requireNonNullElse(sum, Balance.EMPTY).plus(received, spent, reserved));
         }
     }
 
@@ -192,9 +216,11 @@ record BookRowRule(RecordedRows record) {
     }
 
     private boolean isStatedReservation(RowChange.Row step) {
-        Stated reserved = new Stated(step.text("BOOK_"), "", step.text("FROM_"), step.text("TO_"), step.number("AMOUNT_"), false);
+        Stated reserved =
+                new Stated(step.text("BOOK_"), "", step.text("FROM_"), step.text("TO_"), step.number("AMOUNT_"), false);
         return record.events().stream()
-                .anyMatch(event -> event.type().equals("transfer-reserved") && toStated(event, event.members()).equals(reserved));
+                .anyMatch(event -> event.type().equals("transfer-reserved")
+                        && toStated(event, event.members()).equals(reserved));
     }
 
     private boolean isStatedFreeze(RowChange.Row balance) {
@@ -211,18 +237,39 @@ record BookRowRule(RecordedRows record) {
             boolean request = row.text("KIND_").equals(PaymentService.Kind.REQUEST.name());
             if (change.isInsert()) {
                 require(
-                        findEvent(request ? "payment-requested" : "payment-ordered", row.text("BOOK_"), "payment", row.text("ID_"))
+                        findEvent(
+                                        request ? "payment-requested" : "payment-ordered",
+                                        row.text("BOOK_"),
+                                        "payment",
+                                        row.text("ID_"))
                                 .filter(event -> record.caseNumber(event).equals(row.text("CASE_"))
                                         && event.members().path("amount").asLong(0) == row.number("AMOUNT_")
-                                        && toAccount(event, event.text(request ? "to" : "from")).equals(row.text("ACCOUNT_"))
-                                        && row.text("STATE_").matches(request ? "REQUESTED|CANCELLED" : event.members().has("held") ? "HELD" : "ORDERED"))
+                                        && toAccount(event, event.text(request ? "to" : "from"))
+                                                .equals(row.text("ACCOUNT_"))
+                                        && row.text("STATE_")
+                                                .matches(
+                                                        request
+                                                                ? "REQUESTED|CANCELLED"
+                                                                : event.members()
+                                                                                .has("held")
+                                                                        ? "HELD"
+                                                                        : "ORDERED"))
                                 .isPresent(),
                         Rule.ROWS,
                         "no event states its payment");
                 continue;
             }
             require(
-                    !change.updates("BOOK_", "KIND_", "CASE_", "STEP_", "EXECUTION_", "ACCOUNT_", "AMOUNT_", "PURPOSE_", "PARTY_"),
+                    !change.updates(
+                            "BOOK_",
+                            "KIND_",
+                            "CASE_",
+                            "STEP_",
+                            "EXECUTION_",
+                            "ACCOUNT_",
+                            "AMOUNT_",
+                            "PURPOSE_",
+                            "PARTY_"),
                     Rule.ROWS,
                     "it alters a payment");
             if (!request || !record.ownsCase(row.text("CASE_"))) {
@@ -237,10 +284,15 @@ record BookRowRule(RecordedRows record) {
         for (String id : entries) {
             RowChange entry = record.find("CH_BANK_ENTRY", book, id);
             boolean isPart = record.events().stream()
-                    .anyMatch(other -> other.type().equals("entries-regrouped") && other.members().path("parts").has(id));
-            require(entry.isDelete() && (entry.before().isPresent() || isPart), Rule.ROWS, "it does not take the bank's entry that it states");
+                    .anyMatch(other -> other.type().equals("entries-regrouped")
+                            && other.members().path("parts").has(id));
+            require(
+                    entry.isDelete() && (entry.before().isPresent() || isPart),
+                    Rule.ROWS,
+                    "it does not take the bank's entry that it states");
         }
-        if (event.type().equals("entries-regrouped") && event.members().path("difference").asLong(0) != 0) {
+        if (event.type().equals("entries-regrouped")
+                && event.members().path("difference").asLong(0) != 0) {
             requireCustodian(book);
         }
     }
@@ -249,13 +301,19 @@ record BookRowRule(RecordedRows record) {
         for (RowChange change : record.changes("CH_BANK_ENTRY")) {
             RowChange.Row row = change.row();
             String book = row.text("BOOK_");
-            require(!change.updates("AMOUNT_", "PAYMENT_", "CASE_", "PAYER_"), Rule.ROWS, "it alters an entry of the bank");
+            require(
+                    !change.updates("AMOUNT_", "PAYMENT_", "CASE_", "PAYER_"),
+                    Rule.ROWS,
+                    "it alters an entry of the bank");
             boolean stated = change.isInsert()
                     ? findEvent("balance-swept", book, "id", row.text("ID_"))
-                            .filter(event -> event.members().path("amount").asLong(0) == row.number("AMOUNT_"))
-                            .isPresent()
+                                    .filter(event ->
+                                            event.members().path("amount").asLong(0) == row.number("AMOUNT_"))
+                                    .isPresent()
                             && row.text("PROBLEM_").equals(PaymentService.Problem.LEFT_IN_CASE.name())
-                    : !change.isDelete() || findEvent("payment-received", book, "payment", row.text("PAYMENT_")).isPresent();
+                    : !change.isDelete()
+                            || findEvent("payment-received", book, "payment", row.text("PAYMENT_"))
+                                    .isPresent();
             if (!stated || row.number("AMOUNT_") < 0 || !record.ownsCase(row.text("CASE_"))) {
                 requireCustodian(book);
             }

@@ -1,5 +1,4 @@
 package org.chancery.features.exchange.engine;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.Exchange.Direction;
@@ -52,7 +52,8 @@ record ExchangeRepository(Connection connection, String endpoint) {
     static List<Waiting> findWaiting(Connection connection) {
         return Jdbc.query(
                 connection,
-                "select ENDPOINT_, ID_, DETAILS_ from CH_EXCHANGE where STATE_ = ?" + OwnedRows.andCase(connection, "CASE_") + " order by AT_",
+                "select ENDPOINT_, ID_, DETAILS_ from CH_EXCHANGE where STATE_ = ?"
+                        + OwnedRows.andCase(connection, "CASE_") + " order by AT_",
                 row -> new Waiting(
                         row.getString(1),
                         row.getString(2),

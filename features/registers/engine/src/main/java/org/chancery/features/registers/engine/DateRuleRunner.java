@@ -1,5 +1,4 @@
 package org.chancery.features.registers.engine;
-import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.engine.DeclarationRepository.Declared;
 import org.chancery.features.registers.engine.DueRuleRepository.DueRule;
+import org.chancery.ledger.MemberScope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,8 +50,7 @@ final class DateRuleRunner {
 
     void run() {
         Instant now = context.clock().instant();
-        for (DueRule due :
-                context.transactions().run(connection -> findDue(connection, now))) {
+        for (DueRule due : context.transactions().run(connection -> findDue(connection, now))) {
             try {
                 whileLocked(due, connection -> apply(connection, due));
             } catch (EngineException.NotPermitted
@@ -73,9 +72,15 @@ final class DateRuleRunner {
         for (int limit = MAX_PER_RUN; ; limit *= 4) {
             List<DueRule> due = new DueRuleRepository(connection).findDue(now, limit);
             List<DueRule> own = due.stream()
-                    .filter(one -> !member.isShared() || new DeclarationRepository(connection).find(one.register()).stream()
-                            .map(Declared::declaration)
-                            .allMatch(register -> applies(member, register, register.dateRule(one.rule()).orElseThrow())))
+                    .filter(one -> !member.isShared()
+                            || new DeclarationRepository(connection)
+                                    .find(one.register()).stream()
+                                            .map(Declared::declaration)
+                                            .allMatch(register -> applies(
+                                                    member,
+                                                    register,
+                                                    register.dateRule(one.rule())
+                                                            .orElseThrow())))
                     .limit(MAX_PER_RUN)
                     .toList();
             if (own.size() == MAX_PER_RUN || due.size() < limit) {

@@ -130,9 +130,6 @@ record DeclarationRepository(Connection connection) {
 
     private static Declared read(ResultSet row) throws SQLException {
         String file = row.getString("FILE_");
-        return new Declared(
-                parse(file),
-                List.of(row.getString("PROCESSES_").split(" ")),
-                file);
+        return new Declared(parse(file), List.of(row.getString("PROCESSES_").split(" ")), file);
     }
 }

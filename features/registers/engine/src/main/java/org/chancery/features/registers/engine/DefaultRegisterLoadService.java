@@ -254,11 +254,16 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
 
     /** Cancels expired loads, and starts writing the approved ones. A background task of the leader. */
     synchronized void resume() {
-        List<Load> unfinished =
-                context.transactions().run(connection -> new LoadRepository(connection).findUnfinished().stream()
-                        .filter(load -> new DeclarationRepository(connection).find(load.register()).stream()
-                                .allMatch(register -> context.ledger().memberScope().ownsDepartment(register.declaration().custodian())))
-                        .toList());
+        List<Load> unfinished = context.transactions()
+                .run(connection -> new LoadRepository(connection)
+                        .findUnfinished().stream()
+                                .filter(load -> new DeclarationRepository(connection)
+                                        .find(load.register()).stream()
+                                                .allMatch(register -> context.ledger()
+                                                        .memberScope()
+                                                        .ownsDepartment(register.declaration()
+                                                                .custodian())))
+                                .toList());
         Instant oldest = context.clock().instant().minus(MAX_AGE);
         unfinished.stream()
                 .filter(load ->

@@ -1,22 +1,23 @@
 package org.chancery.features.registers.engine;
-import org.chancery.features.registers.RegisterDeclaration;
-import java.util.List;
-import org.chancery.engine.spi.conformance.RowChange;
-import java.util.HashSet;
-import java.util.Map;
-import org.chancery.engine.spi.record.ParsedTransition;
-import java.util.ArrayList;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.time.Instant;
-import java.util.HashMap;
-import org.chancery.engine.spi.conformance.RecordedRows;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.ledger.Violation.Rule;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the register rows of a record with its events. The owner of a service that a register lists as a writer may
@@ -26,7 +27,10 @@ record RegisterRowRule(RecordedRows record) {
     /** A version, with what an event states about it. */
     private record Written(String register, String keyHash, String value) {
         static Written of(String register, JsonNode members) {
-            return new Written(register, members.path("keyHash").asString(""), members.path("value").asString(""));
+            return new Written(
+                    register,
+                    members.path("keyHash").asString(""),
+                    members.path("value").asString(""));
         }
     }
 
@@ -47,11 +51,19 @@ record RegisterRowRule(RecordedRows record) {
                     }
                 }
                 case "load-proposed", "load-approved", "load-ended" ->
-                    requireCustodian(record.find("CH_REGISTER_LOAD", event.text("load")).row().text("REGISTER_"));
+                    requireCustodian(record.find("CH_REGISTER_LOAD", event.text("load"))
+                            .row()
+                            .text("REGISTER_"));
                 case "register-access-changed" -> checkGrant(event);
                 case "register-declared" ->
-                    require(isDeclared(register) && record.find("CH_REGISTER_DECLARATION", register).row().text("FILE_").equals(event.text("text")),
-                            Rule.ROWS, "it does not store the declaration that it states");
+                    require(
+                            isDeclared(register)
+                                    && record.find("CH_REGISTER_DECLARATION", register)
+                                            .row()
+                                            .text("FILE_")
+                                            .equals(event.text("text")),
+                            Rule.ROWS,
+                            "it does not store the declaration that it states");
                 default -> {}
             }
         }
@@ -61,7 +73,10 @@ record RegisterRowRule(RecordedRows record) {
         checkDueRules(entries);
         checkHoldsAndDocuments();
         for (RowChange grant : record.changes("CH_REGISTER_GRANT")) {
-            require(hasEvent("register-access-changed", "grant", grant.row().text("ID_")), Rule.ROWS, "it changes a grant without an event");
+            require(
+                    hasEvent("register-access-changed", "grant", grant.row().text("ID_")),
+                    Rule.ROWS,
+                    "it changes a grant without an event");
         }
         for (RowChange root : record.changes("CH_STATE_ROOT")) {
             RowChange.Row row = root.row();
@@ -77,21 +92,28 @@ record RegisterRowRule(RecordedRows record) {
     /** A release rebuilds the indexes and date rules of its own registers. The validator has checked its approval and files. */
     private boolean isDeclared(String register) {
         return record.changes("ACT_GE_BYTEARRAY").stream()
-                        .anyMatch(file -> file.row().get("DEPLOYMENT_ID_") != null && file.row().text("NAME_").equals(register + ".register"))
-                || record.changes("CH_REGISTER_DECLARATION").stream().anyMatch(change -> change.row().text("NAME_").equals(register));
+                        .anyMatch(file -> file.row().get("DEPLOYMENT_ID_") != null
+                                && file.row().text("NAME_").equals(register + ".register"))
+                || record.changes("CH_REGISTER_DECLARATION").stream()
+                        .anyMatch(change -> change.row().text("NAME_").equals(register));
     }
 
     /** Leaves out the rows of the registers that the record declares. */
     private List<RowChange> changesInUse(String table) {
-        return record.changes(table).stream().filter(change -> !isDeclared(change.row().text("REGISTER_"))).toList();
+        return record.changes(table).stream()
+                .filter(change -> !isDeclared(change.row().text("REGISTER_")))
+                .toList();
     }
 
     private boolean hasEvent(String type, String member, String value) {
-        return record.events().stream().anyMatch(event -> event.type().equals(type) && event.text(member).equals(value));
+        return record.events().stream()
+                .anyMatch(
+                        event -> event.type().equals(type) && event.text(member).equals(value));
     }
 
     private RegisterDeclaration declarationOf(String register) {
-        return DeclarationRepository.parse(record.find("CH_REGISTER_DECLARATION", register).row().text("FILE_"));
+        return DeclarationRepository.parse(
+                record.find("CH_REGISTER_DECLARATION", register).row().text("FILE_"));
     }
 
     private void requireCustodian(String register) throws InvalidRecordException {
@@ -104,7 +126,10 @@ record RegisterRowRule(RecordedRows record) {
     private void requireExecutorOf(String register, String rule) throws InvalidRecordException {
         RegisterDeclaration declaration = declarationOf(register);
         require(
-                DateRuleRunner.applies(record.executor(), declaration, declaration.dateRule(rule).orElseThrow()),
+                DateRuleRunner.applies(
+                        record.executor(),
+                        declaration,
+                        declaration.dateRule(rule).orElseThrow()),
                 Rule.AUTHORITY,
                 "another organisation applies the date rule " + rule);
     }
@@ -121,7 +146,10 @@ record RegisterRowRule(RecordedRows record) {
                             && row.number("VERSION_") == entry.version()
                             && row.number("VALID_FROM_") == entry.validFrom().toEpochDay()
                             && row.number("CLOSED_") == (entry.closed() ? 1 : 0)
-                            && stated.remove(new Written(entry.register(), EntryVersion.keyHash(entry.register(), entry.key()), entry.mapValue())),
+                            && stated.remove(new Written(
+                                    entry.register(),
+                                    EntryVersion.keyHash(entry.register(), entry.key()),
+                                    entry.mapValue())),
                     Rule.ROWS,
                     "no event states its entry of a register");
             entries.add(entry);
@@ -137,8 +165,11 @@ record RegisterRowRule(RecordedRows record) {
     private void checkIndexes(List<EntryVersion> entries) throws InvalidRecordException {
         Map<List<String>, Integer> expected = new HashMap<>();
         for (EntryVersion entry : entries) {
-            Optional<EntryVersion> previous = record
-                    .find("CH_REGISTER_ENTRY", entry.register(), EntryRepository.encode(entry.key()), entry.version() - 1L)
+            Optional<EntryVersion> previous = record.find(
+                            "CH_REGISTER_ENTRY",
+                            entry.register(),
+                            EntryRepository.encode(entry.key()),
+                            entry.version() - 1L)
                     .after()
                     .map(RegisterRowRule::toEntry);
             for (String field : declarationOf(entry.register()).indexes()) {
@@ -150,9 +181,15 @@ record RegisterRowRule(RecordedRows record) {
         }
         for (RowChange change : changesInUse("CH_REGISTER_INDEX")) {
             RowChange.Row row = change.row();
-            expected.merge(List.of(row.text("REGISTER_"), row.text("FIELD_"), row.text("TERM_")), change.isInsert() ? -1 : 1, Integer::sum);
+            expected.merge(
+                    List.of(row.text("REGISTER_"), row.text("FIELD_"), row.text("TERM_")),
+                    change.isInsert() ? -1 : 1,
+                    Integer::sum);
         }
-        require(expected.values().stream().allMatch(count -> count == 0), Rule.ROWS, "a register's index differs from its entries");
+        require(
+                expected.values().stream().allMatch(count -> count == 0),
+                Rule.ROWS,
+                "a register's index differs from its entries");
     }
 
     private void checkChangeFeed(List<EntryVersion> entries) throws InvalidRecordException {
@@ -163,7 +200,8 @@ record RegisterRowRule(RecordedRows record) {
             RowChange stripe = record.find("CH_REGISTER_LOCK", row.text("REGISTER_"), row.number("STRIPE_"));
             require(
                     change.isInsert()
-                            && row.number("NUMBER_") > stripe.before().orElseThrow().number("CHANGES_")
+                            && row.number("NUMBER_")
+                                    > stripe.before().orElseThrow().number("CHANGES_")
                             && row.number("NUMBER_") <= stripe.row().number("CHANGES_"),
                     Rule.ROWS,
                     "it misnumbers a change of a register");
@@ -171,12 +209,16 @@ record RegisterRowRule(RecordedRows record) {
             numbered++;
         }
         for (RowChange stripe : changesInUse("CH_REGISTER_LOCK")) {
-            long added = stripe.after().orElseThrow().number("CHANGES_") - stripe.before().orElseThrow().number("CHANGES_");
+            long added = stripe.after().orElseThrow().number("CHANGES_")
+                    - stripe.before().orElseThrow().number("CHANGES_");
             require(added > 0 && added <= numbered, Rule.ROWS, "it miscounts the changes of a register");
             numbered -= added;
         }
         require(
-                entries.stream().map(entry -> List.of(entry.register(), entry.key())).collect(Collectors.toSet()).containsAll(listed),
+                entries.stream()
+                        .map(entry -> List.of(entry.register(), entry.key()))
+                        .collect(Collectors.toSet())
+                        .containsAll(listed),
                 Rule.ROWS,
                 "it lists a change that it does not make");
     }
@@ -184,7 +226,9 @@ record RegisterRowRule(RecordedRows record) {
     private void checkDueRules(List<EntryVersion> entries) throws InvalidRecordException {
         for (RowChange due : changesInUse("CH_REGISTER_DUE")) {
             String register = due.row().text("REGISTER_");
-            if (entries.stream().noneMatch(entry -> entry.register().equals(register) && entry.key().equals(due.row().text("KEY_")))) {
+            if (entries.stream()
+                    .noneMatch(entry -> entry.register().equals(register)
+                            && entry.key().equals(due.row().text("KEY_")))) {
                 requireExecutorOf(register, due.row().text("RULE_"));
             }
         }
@@ -200,7 +244,11 @@ record RegisterRowRule(RecordedRows record) {
         }
         for (RowChange document : record.changes("CH_ISSUED_DOCUMENT")) {
             require(
-                    document.isInsert() && hasStep("document-issued", document.row(), document.row().text("KEY_")),
+                    document.isInsert()
+                            && hasStep(
+                                    "document-issued",
+                                    document.row(),
+                                    document.row().text("KEY_")),
                     Rule.ROWS,
                     "it issues a document without an event");
         }

@@ -1,7 +1,4 @@
 package org.chancery.features.registers.engine;
-import org.chancery.engine.spi.conformance.RecordedRows;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
-import org.chancery.engine.spi.conformance.RowRuleExtension;
 
 import java.sql.Connection;
 import java.time.LocalDate;
@@ -20,6 +17,9 @@ import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.cases.CaseTable;
 import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
@@ -47,7 +47,8 @@ import org.chancery.features.registers.conformance.RegisterConformance;
 
 /** Connects registers to the engine. */
 public final class RegistersModule
-        implements ServiceExtension, RowRuleExtension,
+        implements ServiceExtension,
+                RowRuleExtension,
                 DeploymentExtension,
                 TemplateExtension,
                 CaseExtension,
