@@ -49,6 +49,9 @@ public interface EntryValidator extends AutoCloseable {
      */
     Optional<Violation> precheck(Leaf candidate);
 
+    /** Returns whether the records so far allow the erasure of a subject key. The answer never changes back to false. */
+    boolean isErasable(String subjectId);
+
     /** Stores the state. All its leaves are durable. */
     void save();
 

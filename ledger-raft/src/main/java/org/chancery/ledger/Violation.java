@@ -33,7 +33,9 @@ public record Violation(Rule rule, String detail, Optional<String> executor) {
         /** Its time is not that of the other organisations. */
         TIME,
         /** It makes a change that no organisation may make. */
-        SHARED_CHANGE
+        SHARED_CHANGE,
+        /** Another voter has it in a place where this one has a different entry. */
+        FORK
     }
 
     public Violation(Rule rule, String detail) {

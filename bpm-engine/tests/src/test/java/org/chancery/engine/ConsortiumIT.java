@@ -1,4 +1,24 @@
 package org.chancery.engine;
+import org.chancery.ledger.raft.consortium.ForkRecovery;
+import org.apache.ratis.server.protocol.TermIndex;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.chancery.ledger.SubjectKeyStore;
+import org.apache.ratis.protocol.ClientId;
+import org.chancery.ledger.raft.subjectkeys.SubjectKeyChange;
+import org.chancery.engine.api.erasure.ErasureService;
+import java.util.HashMap;
+import org.apache.ratis.util.ProtoUtils;
+import org.chancery.ledger.raft.consensus.EntryProposal;
+import org.apache.ratis.server.RaftServer;
+import java.time.Clock;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -567,5 +587,155 @@ class ConsortiumIT {
         assertSameLog();
         assertThat(engine(MARKET).catchUp(Duration.ofSeconds(30))).isTrue();
         assertThat(engine(MARKET).audit(TestActors.AUDITOR).differences()).isEmpty();
+    }
+
+    /** Commits an entry on one voter only. The liar's next entry takes the same place on the others. */
+    private UUID equivocate(int victim) throws Exception {
+        assertSameLog();
+        Ledger ledger = nodes.get(LIAR).ledger();
+        Leaf barrier = LongStream.range(0, ledger.head().size())
+                .mapToObj(ledger::leaf)
+                .filter(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8).contains("\"barrier\""))
+                .findFirst()
+                .orElseThrow();
+        LedgerEntry other = ForgedRecord.of(
+                        ledger.cipher(), new LedgerEntry(barrier.id(), barrier.publicPart(), barrier.privatePart()))
+                .withId(UUID.randomUUID())
+                .entry();
+        RaftServer.Division group = raft(victim).ledger();
+        TermIndex last = group.getRaftLog().getLastEntryTermIndex();
+        group.getRaftServer()
+                .appendEntries(AppendEntriesRequestProto.newBuilder()
+                        .setServerRequest(RaftRpcRequestProto.newBuilder()
+                                .setRequestorId(RaftPeerId.valueOf("voter-4").toByteString())
+                                .setReplyId(group.getId().toByteString())
+                                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                                        group.getMemberId().getGroupId())))
+                        .setLeaderTerm(last.getTerm())
+                        .setPreviousLog(last.toProto())
+                        .setLeaderCommit(last.getIndex() + 1)
+                        .addEntries(LogEntryProto.newBuilder()
+                                .setTerm(last.getTerm())
+                                .setIndex(last.getIndex() + 1)
+                                .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
+                                        .setClientId(ClientId.randomId().toByteString())
+                                        .setLogData(new EntryProposal(last.getTerm(), other).encode())))
+                        .build());
+        await("the other history", () -> nodes.get(victim).ledger().find(other.id()).isPresent());
+        return other.id();
+    }
+
+    private RaftVoter raft(int node) {
+        return slot(node).requireRunning().voter();
+    }
+
+    private VoterSlot slot(int node) {
+        return nodes.get(node).voter().slot("voter-" + node);
+    }
+
+    @Test
+    void afterAForkOneHistoryGetsReceiptsAndTheOtherNodeStopsAndRejoins() throws Exception {
+        owner = MARKET;
+        enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
+        UUID other = equivocate(REVENUE);
+        Ledger forked = nodes.get(REVENUE).ledger();
+        long index = forked.find(other).orElseThrow().index();
+        String number = apply("a");
+
+        assertThatThrownBy(() -> forked.receipt(index)).isInstanceOf(LedgerException.class);
+        await("the stop", () -> slot(REVENUE).running().isEmpty());
+        assertThat(slot(REVENUE).failure()).get().asString().contains("differ from its own");
+
+        // To the others, this looks the same as one member's false claim. They keep the evidence, and go on.
+        complete(MARKET, AMR_LI, number, GRANT);
+        assertThat(nodes.get(PORTAL).ledger().receipt(index)).isNotNull();
+        assertThat(nodes.get(PORTAL).consortium().excludedLeaders()).isEmpty();
+
+        // Without the liar, a receipt needs the witness of the node that has rejoined.
+        LedgerNodeConfig config = ThreeNodeFixture.config(directory(REVENUE));
+        nodes.remove(REVENUE).stop();
+        Path evidence = ForkRecovery.setHistoryAside(config, Clock.systemUTC());
+        assertThat(evidence.resolve("rejected").toFile().listFiles())
+                .anySatisfy(file -> assertThat(file).content().contains("rule=FORK", "index=" + index));
+        assertThatThrownBy(() -> ForkRecovery.setHistoryAside(config, Clock.systemUTC()))
+                .hasMessageContaining("found no fork");
+        start(REVENUE);
+        assertSameLog();
+        nodes.remove(LIAR).stop();
+        lead(PORTAL);
+        complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
+        
+        assertThat(nodes.get(REVENUE).ledger().find(other)).isEmpty();
+        assertThat(nodes.get(REVENUE).ledger().receipt(nodes.get(REVENUE).ledger().head().size() - 1)).isNotNull();
+        assertThat(engine(REVENUE).audit(TestActors.AUDITOR).differences()).isEmpty();
+    }
+
+    private SubjectKeyStore keys(int node) {
+        return nodes.get(node).voter().subjectKeys();
+    }
+
+    /** Commits a change of the subject keys as a modified node would. */
+    private void changeKeysAsLiar(ByteString change) throws Exception {
+        await("the lead of the keys", () -> raft(LIAR).subjectKeyGroup().getInfo().isLeaderReady());
+        assertThat(raft(LIAR)
+                        .submit(
+                                raft(LIAR).membership().subjectKeyGroup(),
+                                change,
+                                RaftClientRequest.writeRequestType())
+                        .get()
+                        .isSuccess())
+                .isTrue();
+    }
+
+    @Test
+    void keyIsErasedOnlyAfterEveryOrganisationWithACaseHasConfirmed() throws Exception {
+        Map<String, byte[]> permit = new HashMap<>();
+        LicenceBundles.withoutHandler()
+                .resources()
+                .forEach((name, content) -> permit.put(
+                        name.replace("licence", "permit"),
+                        new String(content, StandardCharsets.UTF_8)
+                                .replace("id=\"licence\"", "id=\"permit\"")
+                                .getBytes(StandardCharsets.UTF_8)));
+        Actor analyst = TestActors.person("p-portal-analyst", "public", Actor.Role.ANALYST);
+        Runnable release = () -> engine(PORTAL).models().deploy(analyst, "permit", permit);
+        Object line = catchThrowableOfType(EngineException.NotPermitted.class, release::run)
+                .details()
+                .get("line");
+        enrol(writeRoster(2, text -> text.replace("rules 1\n", "rules 1\n" + line + "\n"), HONEST));
+        release.run();
+        String portals = engine(PORTAL).cases().start(FOUNDER, "permit", LicenceBundles.application(), "a");
+        String liars = apply("b");
+        String person = FOUNDER.personId();
+
+        assertThatThrownBy(() -> keys(LIAR).erase(person)).isInstanceOf(LedgerException.Invalid.class);
+        changeKeysAsLiar(new SubjectKeyChange.Erase(person).encode());
+        changeKeysAsLiar(new SubjectKeyChange.Create(new TreeMap<>(Map.of(person, new byte[0]))).encode());
+        changeKeysAsLiar(ByteString.copyFromUtf8("no change"));
+
+        // The liar's officers override the holds of all cases, but that counts only for its own.
+        ErasureService erasures = engine(LIAR).service(ErasureService.class);
+        Actor first = TestActors.person("p-psb-first", "psb", Actor.Role.DATA_OFFICER);
+        Actor second = TestActors.person("p-psb-second", "psb", Actor.Role.DATA_OFFICER);
+        String id = erasures.request(first, liars, person, ErasureService.LegalBasis.COURT_ORDER, true);
+        assertThat(erasures.confirm(second, id).state()).isEqualTo(ErasureService.State.CONFIRMED);
+        assertThatThrownBy(() -> keys(LIAR).erase(person)).isInstanceOf(LedgerException.Invalid.class);
+        for (int node : HONEST) {
+            keys(node).create("later-" + node);
+            assertThat(keys(node).find(person)).isPresent();
+        }
+
+        ErasureService portal = engine(PORTAL).service(ErasureService.class);
+        portal.confirm(
+                TestActors.person("p-second", "public", Actor.Role.DATA_OFFICER),
+                portal.request(
+                        TestActors.person("p-first", "public", Actor.Role.DATA_OFFICER),
+                        portals,
+                        person,
+                        ErasureService.LegalBasis.COURT_ORDER,
+                        true));
+        await("the erasure", () -> nodes.keySet().stream().allMatch(node -> keys(node).isErased(person)));
+        await("its record", () -> erasures.get(first, id).state() == ErasureService.State.ERASED);
+        assertThat(nodes.get(MARKET).consortium().rejectedEntries()).isEmpty();
     }
 }

@@ -1,4 +1,7 @@
 package org.chancery.cli;
+import org.chancery.ledger.raft.consortium.ForkRecovery;
+import java.time.Clock;
+import org.chancery.startup.DataDirectory;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The commands with which officers prepare a roster. They do not contact a node; the leader records the signed file. */
-@Command(name = "members", description = "Prepare and sign the roster of the organisations that share the ledger.")
+@Command(name = "members", description = "Prepare and sign the roster of the organisations that share the ledger, or recover from a fork.")
 final class MembersCommand {
 
     private final CliTerminal terminal;
@@ -49,5 +52,15 @@ final class MembersCommand {
                 .forEach(member ->
                         terminal.print(done.contains(member) ? "members.signed" : "members.unsigned", member.name()));
         terminal.print(signed.roster().number() == 1 ? "members.next.first" : "members.next.later");
+    }
+
+    @Command(
+            name = "rejoin",
+            description = "After a fork, move a stopped node's history aside. It then copies that of the others.")
+    void rejoin(@Mixin NodeOptions options) throws IOException {
+        try (OfflineNode node = options.loadExisting(terminal);
+                DataDirectory _ = DataDirectory.acquire(options.data)) {
+            terminal.print("members.rejoin", ForkRecovery.setHistoryAside(node.ledgerConfig(), Clock.systemUTC()));
+        }
     }
 }

@@ -33,6 +33,7 @@ public final class BpmnConformanceChecker implements ConformanceChecker {
     private final int capacity;
     private final CheckerFindingFormatter formatter = new CheckerFindingFormatter(Locale.ENGLISH);
     private LedgerConformance conformance;
+    private volatile ConformanceChecker additionalCheck = (_, _) -> List.of();
 
     /** @param modelSource fetches models by hash */
     public BpmnConformanceChecker(ModelFileSource modelSource) {
@@ -79,11 +80,20 @@ public final class BpmnConformanceChecker implements ConformanceChecker {
         conformance.restore(snapshot);
     }
 
+    /** Adds a check that keeps no state. It runs first, so it may fail or wait without affecting this checker. */
+    public void setAdditionalCheck(ConformanceChecker check) {
+        additionalCheck = check;
+    }
+
     @Override
-    public synchronized List<ConformanceFinding> check(long leaf, byte[] record) {
-        return conformance.read(leaf, record).stream()
-                .flatMap(this::toLedgerFindings)
-                .toList();
+    public List<ConformanceFinding> check(long leaf, byte[] record) {
+        List<ConformanceFinding> additional = additionalCheck.check(leaf, record);
+        synchronized (this) {
+            return Stream.concat(
+                            conformance.read(leaf, record).stream().flatMap(this::toLedgerFindings),
+                            additional.stream())
+                    .toList();
+        }
     }
 
     private Stream<ConformanceFinding> toLedgerFindings(CheckerFinding finding) {

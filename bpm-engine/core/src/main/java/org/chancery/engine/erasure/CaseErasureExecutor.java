@@ -1,4 +1,7 @@
 package org.chancery.engine.erasure;
+import org.chancery.engine.spi.cases.OwnedRows;
+import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.api.erasure.ErasureService.HoldKind;
 
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -21,14 +24,18 @@ import org.chancery.ledger.SubjectKeyStore;
  * <p>An applicant's key encrypts their data in all their cases. Each case therefore gets its own erasure id and
  * records, so that no record refers to two cases. Timing can still link them: the records are adjacent, have no actor,
  * and share the legal basis, voters and times. See ADR 0006.
+ *
+ * <p>On a shared ledger, each organisation confirms the erasure for its own cases, and the key is destroyed once all have.
  */
 public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
 
     private final TransactionRunner transactions;
     private final SubjectKeyStore keys;
     private final Clock clock;
+    private final ErasureHoldPolicy holds;
 
-    public CaseErasureExecutor(TransactionRunner transactions, SubjectKeyStore keys, Clock clock) {
+    public CaseErasureExecutor(TransactionRunner transactions, SubjectKeyStore keys, DeploymentResourceCache files, Clock clock) {
+        this.holds = new ErasureHoldPolicy(files, clock);
         this.transactions = transactions;
         this.keys = keys;
         this.clock = clock;
@@ -36,7 +43,18 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
 
     @Override
     protected List<Erasure> findUnfinished() {
+        transactions.run(connection -> new ErasureRepository(connection).findOwnRequestsConfirmedElsewhere())
+                .forEach(this::followUnlessHeld);
         return transactions.run(connection -> new ErasureRepository(connection).findUnfinished());
+    }
+
+    /** Another organisation cannot override this one's holds. They must lapse, or its own officers must confirm. */
+    private void followUnlessHeld(Erasure foreign) {
+        List<CaseEntity> own = findUnconfirmedCases(foreign, true);
+        if (!own.isEmpty()
+                && transactions.run(connection -> holds.findHolds(connection, own, foreign.person())).isEmpty()) {
+            own.forEach(caseEntity -> propagateTo(caseEntity, foreign, Set.of()));
+        }
     }
 
     @Override
@@ -47,11 +65,15 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
     @Override
     protected void execute(Erasure erasure) {
         propagateToOtherCases(erasure);
+        if (!findUnconfirmedCases(erasure, false).isEmpty()) {
+            return;
+        }
         SubjectKeyStore.PurgeResult purge = keys.eraseAll(erasure.keys());
         propagateToOtherCases(erasure); // a case may have been submitted before the key was destroyed
         Set<String> erased = erasure.keys();
         List<Erasure> confirmed =
-                transactions.run(connection -> new ErasureRepository(connection).findConfirmed(erasure.person()));
+                transactions.run(connection -> new ErasureRepository(connection).findConfirmed(erasure.person()).stream()
+    .filter(related -> OwnedRows.ownsCase(connection, related.caseNumber())).toList());
         confirmed.stream()
                 .filter(related -> erased.containsAll(related.keys()))
                 .forEach(related -> recordErased(related, purge));
@@ -76,17 +98,23 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
 
     /** Creates an erasure in each of the applicant's other cases, with the same users and legal basis. */
     private void propagateToOtherCases(Erasure erasure) {
-        List<CaseEntity> others = transactions.run(connection -> new CaseRepository(connection)
+        findUnconfirmedCases(erasure, true)
+                .forEach(caseEntity -> propagateTo(caseEntity, erasure, erasure.overriddenHolds()));
+    }
+
+    /** @param own whether to return this organisation's cases, or those of the others */
+    private List<CaseEntity> findUnconfirmedCases(Erasure erasure, boolean own) {
+        return transactions.run(connection -> new CaseRepository(connection)
                 .findByApplicant(erasure.person()).stream()
                         .filter(caseEntity -> !caseEntity.number().equals(erasure.caseNumber()))
+                        .filter(caseEntity -> own == OwnedRows.ownsCase(connection, caseEntity.number()))
                         .filter(caseEntity -> new ErasureRepository(connection)
                                 .findNotDeclined(caseEntity.number(), erasure.person()).stream()
                                         .noneMatch(related -> related.state() != State.REQUESTED))
                         .toList());
-        others.forEach(caseEntity -> propagateTo(caseEntity, erasure));
     }
 
-    private void propagateTo(CaseEntity caseEntity, Erasure source) {
+    private void propagateTo(CaseEntity caseEntity, Erasure source, Set<HoldKind> overridden) {
         transactions.run(connection -> {
             Erasure related = new Erasure(
                     RecordId.format(UUID.randomUUID()),
@@ -94,7 +122,7 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
                     source.person(),
                     Set.of(source.person()),
                     source.legalBasis(),
-                    source.overriddenHolds(),
+                    overridden,
                     State.CONFIRMED,
                     source.requestedBy(),
                     source.requestedAt(),

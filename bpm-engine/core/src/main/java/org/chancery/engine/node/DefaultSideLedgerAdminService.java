@@ -1,4 +1,5 @@
 package org.chancery.engine.node;
+import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -55,6 +56,9 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
     }
 
     private static boolean recordOnce(Connection connection, String name, BusinessTransition added) {
+        if (EngineTransaction.of(connection).memberScope().isShared()) {
+            throw new EngineException.NotPermitted("consortium.side-ledger", Map.of());
+        }
         boolean inserted =
                 new KeyValueRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
         if (inserted) {

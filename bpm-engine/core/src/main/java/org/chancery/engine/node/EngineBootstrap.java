@@ -1,4 +1,5 @@
 package org.chancery.engine.node;
+import org.chancery.engine.signing.PersonalDataChecker;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -182,7 +183,7 @@ public final class EngineBootstrap {
             Runnable deployServices,
             DefaultModelService models,
             TotalsPublisher totals,
-            CommandSigner.RecordMatcher recordMatcher) {
+            CommandSigner.RecordMatcher recordMatcher, PersonalDataChecker personalData) {
 
         /** Returns the services without forwarding to a leader. */
         public EngineServices services() {
@@ -339,7 +340,7 @@ public final class EngineBootstrap {
                 transactions, starter, rights, engine, models, keys, ledger, decryptor, assurance, shard.disclosures());
         DefaultUserTaskService tasks =
                 new DefaultUserTaskService(transactions, engine, models, keys, input, assurance, shard.disclosures());
-        CaseErasureExecutor erasureExecutor = new CaseErasureExecutor(transactions, keys, config.clock());
+        CaseErasureExecutor erasureExecutor = new CaseErasureExecutor(transactions, keys, models.files(), config.clock());
         DefaultSideLedgerAdminService ledgers =
                 new DefaultSideLedgerAdminService(transactions, ledger.sideLedgers(), config.clock());
         SchemaUpgrader upgrades =
@@ -362,7 +363,7 @@ public final class EngineBootstrap {
                         models.files(),
                         new CaseOpener(shard, starter, input, config.clock()),
                         config.clock()),
-                ModuleContext.onLeader(ledger, ledgers)));
+                () -> { if (!ledger.memberScope().isShared()) { ledgers.run(); } }));
         config.recordKey().ifPresent(key -> leaderTasks.add(new NodeKeyRecorder(transactions, config.nodeId(), key)));
         CachePrefetcher prefetcher = new CachePrefetcher();
         CaseCertificationService certifications = new DefaultCaseCertificationService(
@@ -453,7 +454,7 @@ public final class EngineBootstrap {
                 () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models,
                 totals,
-                new CommandRecordMatcher(transactions, starter, tasks, new MandatePolicy(shard), keys, config));
+                new CommandRecordMatcher(transactions, starter, tasks, new MandatePolicy(shard), keys, config), new PersonalDataChecker(context));
     }
 
     /** The background tasks of a feature start once it is enabled. */

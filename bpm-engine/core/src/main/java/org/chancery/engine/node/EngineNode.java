@@ -388,7 +388,10 @@ public final class EngineNode implements Engine {
 
     @Override
     public ConformanceChecker newConformanceChecker() {
-        return checkers.register(new BpmnConformanceChecker(this::findModel, clock));
+        BpmnConformanceChecker checker = new BpmnConformanceChecker(this::findModel, clock);
+        checker.setAdditionalCheck(
+                (leaf, record) -> components.personalData().check(leaf, record, new ReplayProgress()::await));
+        return checkers.register(checker);
     }
 
     /** Finds a model, waiting for replay if needed, because a standby's database can lag behind its ledger. */

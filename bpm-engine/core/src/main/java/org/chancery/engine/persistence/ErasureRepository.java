@@ -1,4 +1,5 @@
 package org.chancery.engine.persistence;
+import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -113,6 +114,15 @@ public record ErasureRepository(Connection connection) {
         return findWhere(UNFINISHED).stream()
                 .filter(erasure -> OwnedRows.ownsCase(connection, erasure.caseNumber()))
                 .toList();
+    }
+
+    /** Returns the erasures that applicants have requested themselves, and that another organisation has confirmed. */
+    public List<Erasure> findOwnRequestsConfirmedElsewhere() {
+        return EngineTransaction.of(connection).memberScope().isShared()
+                ? findWhere("STATE_ = 'CONFIRMED' and REQUESTED_BY_ = PERSON_ID_").stream()
+                        .filter(erasure -> !OwnedRows.ownsCase(connection, erasure.caseNumber()))
+                        .toList()
+                : List.of();
     }
 
     /** Returns the person's confirmed or executed erasures across all cases. */

@@ -1,4 +1,8 @@
 package org.chancery.engine.signing;
+import org.chancery.engine.api.erasure.ErasureService;
+import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.spi.cases.CaseExtension;
+import org.chancery.engine.persistence.CaseRepository;
 
 import java.lang.reflect.Parameter;
 import java.sql.Connection;
@@ -19,7 +23,9 @@ public record CommandServiceFinder(TransactionRunner transactions) {
         if (command.command().orElseThrow().value().startsWith("cases.start")) {
             return Optional.of((String) arguments.get(arguments.size() - 3)); // then the form and the idempotency key
         }
-        return transactions.run(connection -> findCase(connection, command)).map(CaseEntity::service);
+        return transactions.run(connection -> findCase(connection, command)
+                .map(CaseEntity::service)
+                .or(() -> findCaseOfItem(connection, command).map(_ -> "")));
     }
 
     static Optional<CaseEntity> findCase(Connection connection, ServiceCall command) {
@@ -29,7 +35,19 @@ public record CommandServiceFinder(TransactionRunner transactions) {
                                 || parameters[1].isAnnotationPresent(RouteById.class)
                                 || parameters[1].getName().equals("caseNumber"))
                 ? MandateInterceptor.findCase(connection, command)
-                : Optional.empty();
+                : findCaseOfItem(connection, command).flatMap(new CaseRepository(connection)::findSummary);
+    }
+
+    private static Optional<String> findCaseOfItem(Connection connection, ServiceCall command) {
+        String name = command.command().orElseThrow().value();
+        if (command.arguments().size() < 2 || !(command.arguments().get(1) instanceof String id)) {
+            return Optional.empty();
+        }
+        return name.startsWith("erasures.")
+                ? new ErasureRepository(connection).findById(id).map(ErasureService.Erasure::caseNumber)
+                : CaseExtension.installed().stream()
+                        .flatMap(module -> module.findCaseOfItem(connection, name, id).stream())
+                        .findFirst();
     }
 
     /** Returns the department of a member of staff. */

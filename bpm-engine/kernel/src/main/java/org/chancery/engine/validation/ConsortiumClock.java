@@ -25,15 +25,7 @@ record ConsortiumClock(ValidatorStateFile state, MemberRoster roster) {
     /** A record without a case may have any time, or the organisations could not resume after a stop. */
     void check(OpenedRecord record) throws InvalidRecordException {
         Instant recorded = Instant.ofEpochMilli(timeOf(record).toEpochMilli()); // refuses a time that cannot be stored
-        Set<String> signers = signersOf(record);
-        Instant agreed = roster.members().stream()
-                .map(member -> {
-                    Instant last = Instant.ofEpochMilli(state.getLong(TIME + member.name()));
-                    return signers.contains(member.name()) && recorded.isAfter(last) ? recorded : last;
-                })
-                .sorted(Comparator.reverseOrder())
-                .toList()
-                .get(ByzantineQuorum.toleratedLiars(roster.members().size()));
+        Instant agreed = agreedTime(signersOf(record), recorded);
         boolean dated = !record.part().cases().isEmpty() || record.has("date-rule-applied") || record.has("deployed");
         require(
                 !dated
@@ -44,6 +36,22 @@ record ConsortiumClock(ValidatorStateFile state, MemberRoster roster) {
                                         Duration.between(agreed, time).abs().compareTo(roster.maxSkew()) <= 0),
                 Rule.TIME,
                 "it is dated " + recorded + ", but the organisations agree on " + agreed);
+    }
+
+    /** Returns the latest time that a record of a case may have now. */
+    Instant latestAccepted() {
+        return agreedTime(Set.of(), Instant.EPOCH).plus(roster.maxSkew());
+    }
+
+    private Instant agreedTime(Set<String> signers, Instant recorded) {
+        return roster.members().stream()
+                .map(member -> {
+                    Instant last = Instant.ofEpochMilli(state.getLong(TIME + member.name()));
+                    return signers.contains(member.name()) && recorded.isAfter(last) ? recorded : last;
+                })
+                .sorted(Comparator.reverseOrder())
+                .toList()
+                .get(ByzantineQuorum.toleratedLiars(roster.members().size()));
     }
 
     void add(OpenedRecord record) {

@@ -112,7 +112,7 @@ final class OwnershipRules {
         return findOwner(rows.find(schema.tables().require("CH_CASE_SALT"), root));
     }
 
-    private Optional<RowOwner> findPerson(String person) {
+    Optional<RowOwner> findPerson(String person) {
         return state.get(PERSON + person).map(code -> RowOwner.department(new String(code, StandardCharsets.UTF_8)));
     }
 

@@ -282,6 +282,11 @@ public final class RecordValidator implements EntryValidator {
     }
 
     @Override
+    public boolean isErasable(String subjectId) {
+        return SubjectKeyRules.isErasable(state, subjectId, new ConsortiumClock(state, roster).latestAccepted());
+    }
+
+    @Override
     public void save() {
         state.put(SNAPSHOT, checker.snapshot());
         describePosition(size()).ifPresent(position -> state.put(POSITION, position.getBytes(StandardCharsets.UTF_8)));

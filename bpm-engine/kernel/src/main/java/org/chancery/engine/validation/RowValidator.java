@@ -59,6 +59,7 @@ final class RowValidator implements RecordedRows {
     private final OpenedRecord record;
     private final RowChangeSet rows;
     private final OwnershipRules owners;
+    private final SubjectKeyRules keys;
 
     RowValidator(ValidatorStateFile state, RecordIndex index, MemberRoster roster, Leaf leaf, OpenedRecord record) {
         this.state = state;
@@ -67,6 +68,7 @@ final class RowValidator implements RecordedRows {
         rows = new RowChangeSet(state, InstalledSchema.INSTANCE.constraints());
         rows.apply(record.part());
         owners = new OwnershipRules(state, roster, record, rows);
+        keys = new SubjectKeyRules(state, record, this, owners);
         this.roster = roster;
         changed = rows.written().stream()
                 .filter(RowChangeSet.Entry::isChanged)
@@ -142,6 +144,7 @@ final class RowValidator implements RecordedRows {
         checkSchemaVersions();
         Set<String> repaired = new SharedChangeRules(record, this, roster).check();
         owners.check();
+        keys.check();
         checkArchive();
         checkCounters();
         checkHistory();
@@ -317,6 +320,7 @@ final class RowValidator implements RecordedRows {
                         .forEach(row -> state.put(
                                 HISTORY + row.table().name() + row.key()[0], root.getBytes(StandardCharsets.UTF_8))));
         remembered.forEach(state::add);
+        keys.store();
         owners.store();
         rows.store(leaf.index());
     }

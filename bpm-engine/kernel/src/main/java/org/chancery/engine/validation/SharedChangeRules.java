@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import org.chancery.ledger.SideLedgerAnchor;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -45,10 +46,9 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
         Set<String> repaired = new HashSet<>();
         for (ParsedTransition event : record.transitions()) {
             require(
-                    !event.type().equals(SideLedgerService.ADDED)
-                            || !event.members().has(SideLedgerService.SHARD),
+                    !event.type().equals(SideLedgerAnchor.TYPE) && !event.type().equals(SideLedgerService.ADDED),
                     Rule.SHARED_CHANGE,
-                    "it adds a shard");
+                    "it adds a shard, or changes a side ledger");
             String map = ENTRY_EVENTS.get(event.type());
             require(
                     map == null

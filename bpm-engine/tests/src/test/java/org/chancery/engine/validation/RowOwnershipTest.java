@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -250,5 +251,42 @@ class RowOwnershipTest {
                 update("CH_ARCHIVE", Map.of("ID_", 0, "RECORDS_", 1, "MARKERS_FROM_", 1_000_000)));
 
         assertThat(write(insert("CH_INCIDENT_NOTE", note))).isEmpty();
+    }
+
+    private static RowImage subjectErasure(String key) {
+        Map<String, Object> values = new HashMap<>(Map.of("SUBJECT_", key, "STATE_", "CONFIRMED", "REQUESTED_AT_", 1));
+        Stream.of("ID_", "KIND_", "SCOPE_", "ITEM_", "REASON_", "REQUESTED_BY_", "DECIDED_BY_", "PURGED_", "PENDING_")
+                .forEach(column -> values.put(column, "x"));
+        values.put("SALT_", SECRET);
+        values.put("RECORD_", "");
+        return insert("CH_SUBJECT_ERASURE", values);
+    }
+
+    @Test
+    void organisationCannotMakeAnotherOnesKeysErasable() {
+        assertRejected(Rule.AUTHORITY, "the key that it erases belongs to portal", subjectErasure("vault:abc"));
+        for (String key : List.of(FOUNDER.personId(), "account-of-p-li", "access-log", "register:land")) {
+            assertRejected(Rule.SHARED_CHANGE, "the key that it erases", subjectErasure(key));
+        }
+        assertThat(write(insert(
+                        "CH_APPLICATION_DRAFT",
+                        Map.of(
+                                "KEY_ID_",
+                                FOUNDER.personId(),
+                                "PERSON_ID_",
+                                "p-own",
+                                "CIPHERTEXT_",
+                                SECRET,
+                                "EXPIRES_AT_",
+                                1))))
+                .isEmpty();
+        assertThat(member.isErasable(FOUNDER.personId())).isFalse();
+
+        assertThat(write(account("p-own", "psb", 1))).isEmpty();
+        assertThat(member.isErasable("account-of-p-own")).isFalse();
+        assertThat(write(update(
+                        "CH_ACCOUNT", Map.of("PERSON_", "p-own", "SEQUENCE_", 2, "ORG_", "psb", "STATE_", "ERASING"))))
+                .isEmpty();
+        assertThat(member.isErasable("account-of-p-own")).isTrue();
     }
 }

@@ -1,4 +1,14 @@
 package org.chancery.features.accounts;
+import org.chancery.engine.api.node.EngineConfig;
+import java.util.stream.LongStream;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
+import java.sql.SQLException;
+import java.nio.charset.StandardCharsets;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.fixtures.DatabaseFixture;
+import java.sql.Connection;
+import java.util.HexFormat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -91,10 +101,12 @@ class PayoutRuleTest {
             Map.entry("tell", "sendNotice; noticeZh=变更; noticeEn=Changed"));
 
     private static BookFixture node;
+ private static EngineConfig.Database database;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
         node = new BookFixture(directory, pack(2, "a b pay"));
+ database = DatabaseFixture.in(directory);
     }
 
     @AfterAll
@@ -384,5 +396,48 @@ class PayoutRuleTest {
                         EngineException.InvalidInput.class,
                         refused ->
                                 assertThat(refused.problems().getFirst().code()).isEqualTo("load.payee"));
+    }
+
+    /** Exchanges what two keys of the register hold, behind the ledger's back. */
+    private static void swapPayees(String... keys) throws SQLException {
+        String rename = "update CH_REGISTER_ENTRY set KEY_ = ? where KEY_ = ?";
+        List<String> stored = Stream.of(keys)
+                .map(key -> HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8)))
+                .toList();
+        try (Connection connection = DatabaseFixture.connect(database)) {
+            Jdbc.update(connection, rename, "00", stored.get(0));
+            Jdbc.update(connection, rename, stored.get(0), stored.get(1));
+            Jdbc.update(connection, rename, stored.get(1), "00");
+        }
+    }
+
+    @Test
+    void membersOfASharedLedgerReportAnOrderToAnotherPayee() throws SQLException {
+        deploy(2, "a b pay");
+        BookFixture.Filed honest = file();
+        BookFixture.Filed diverted = file();
+        register("accomplice", "6200000000000666");
+        node.ledger.setShared(true);
+        try {
+            complete(honest, TREASURER, COLLEAGUE);
+            
+            swapPayees(diverted.field("key"), "accomplice");
+            complete(diverted, TREASURER, COLLEAGUE);
+            swapPayees(diverted.field("key"), "accomplice");
+
+            ConformanceChecker witness = node.engine.newConformanceChecker();
+            long size = node.ledger.head().size();
+            assertThat(LongStream.range(0, size)
+                            .boxed()
+                            .flatMap(leaf -> witness.check(leaf, node.ledger.record(leaf)).stream())
+                            .filter(finding -> finding.toString().contains("payee")))
+                    .singleElement()
+                    .isInstanceOfSatisfying(ConformanceFinding.Deviation.class, deviation -> {
+                        assertThat(deviation.leaf()).isEqualTo(size - 1);
+                        assertThat(deviation.reason()).isEqualTo("the order's payee is not the one in the register");
+                    });
+        } finally {
+            node.ledger.setShared(false);
+        }
     }
 }

@@ -80,6 +80,21 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         return roster.isPresent();
     }
 
+    /** Returns whether more than one organisation is enrolled. */
+    public boolean isShared() {
+        return roster.filter(MemberRoster::isShared).isPresent();
+    }
+
+    /** Returns whether a subject key may be erased, as far as this voter has read the ledger. */
+    public synchronized boolean isErasable(String subjectId) {
+        return !isShared() || currentValidator().isErasable(subjectId);
+    }
+
+    /** Keeps an entry that another voter has where this one has a different one. It excludes no leader. */
+    public void addFork(Leaf other, String detail) {
+        rejected.add(other, Optional.empty(), sanitize(new Violation(Rule.FORK, detail)));
+    }
+
     /** See {@link Consortium#rejectedEntries}. */
     public List<RejectedEntry> rejectedEntries() {
         return rejected.entries();

@@ -88,7 +88,7 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
                         && !filter.excludedLeaders()
                                 .contains(transfer.getNewLeader().getId().toStringUtf8());
             case RaftClientRequestProto request ->
-                (request.hasRead() || request.hasStaleRead() || !isMainLedger(request.getRpcRequest()))
+                (request.hasRead() || request.hasStaleRead())
                         && namesNoOtherSender(request.getMessage().getContent(), sender);
             default -> true;
         };

@@ -93,6 +93,10 @@ final class RejectedEntryStore {
             DataFiles.deleteIfExists(surplus.evidence());
         }
         entries = List.copyOf(all);
+        if (violation.rule() == Violation.Rule.FORK) {
+            LOG.error("The log has forked, or a node lies about it: {}. The evidence is in {} (docs/how-to/share-a-ledger.md)", violation.detail(), file);
+            return;
+        }
         LOG.error(
                 "Rejected an invalid record from {} ({}). Nothing was changed. The evidence is in {} (docs/how-to/share-a-ledger.md)",
                 leader.orElse("this node or an earlier leader"),

@@ -166,6 +166,11 @@ final class DefaultConsortium implements Consortium {
                 && !slot.requireRunning().sideLedgers().shards().isEmpty()) {
             return Optional.of("the records of shards are not validated, so a ledger with shards cannot be shared");
         }
+        if (signed.roster().isShared()
+                && !filter().isShared()
+                && !slot.requireRunning().sideLedgers().tracker().pendingAnchors().isEmpty()) {
+            return Optional.of("a shared ledger has no city twin and no elections. Stop them, and wait for a minute");
+        }
         return signed.findProblem(config.origin(), roster())
                 .or(() -> RosterFile.findMismatch(signed.roster(), config.data()));
     }

@@ -39,6 +39,12 @@ final class SideLedger extends VoterLedger {
         return super.append(entries, term);
     }
 
+    /** Empty on a shared ledger; see {@code SideLedgerFilter}. */
+    @Override
+    public Optional<Long> writableTerm() {
+        return super.writableTerm().filter(_ -> !group.ledger(slot.id()).memberScope().isShared());
+    }
+
     /** High-volume data must not use up the disk space that cases need. */
     private void requireDiskSpace() {
         if (disk().isLow()) {

@@ -1,4 +1,5 @@
 package org.chancery.ledger.raft.group;
+import org.chancery.ledger.raft.voter.LedgerErasurePolicy;
 
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -105,7 +106,7 @@ record VoterLauncher(
         nodes.ifPresent(list -> new RaftSenderInterceptor(list, consortium).install(tls));
         SubjectKeyStateMachine[] keyMachine = new SubjectKeyStateMachine[1];
         SideLedgerRegistry sideLedgers =
-                new SideLedgerRegistry(slot, members, keys::requireLogKey, keys.cipher(), witnesses::forShard, clock);
+                new SideLedgerRegistry(slot, members, keys::requireLogKey, keys.cipher(), witnesses::forShard, consortium::isShared, clock);
         try {
             RaftVoter voter = RaftVoter.start(
                     slot.id(),
@@ -116,6 +117,7 @@ record VoterLauncher(
                     peers -> {
                         keyMachine[0] = new SubjectKeyStateMachine(directory, peers.apply(keyStorage.group()));
                         keyMachine[0].closeOnDamage(slot::markFailed);
+ keyMachine[0].setPolicy(new LedgerErasurePolicy(slot, consortium));
                         LedgerStateMachine machine = new LedgerStateMachine(
                                 store,
                                 slot.rpc().observer(),
@@ -136,7 +138,7 @@ record VoterLauncher(
                         return specs;
                     });
             return new RunningVoter(
-                    voter, keyMachine[0], signer, sideLedgers, keys.cipher(), consortium, nodes, slot.rpc(), directory);
+                    voter, keyMachine[0], signer, sideLedgers, keys.cipher(), consortium, nodes, slot);
         } catch (RuntimeException e) {
             signer.close();
             consortium.close();

@@ -1,4 +1,6 @@
 package org.chancery.ledger.raft.subjectkeys;
+import java.util.TreeMap;
+import java.util.Optional;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -50,6 +52,10 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
     private volatile boolean snapshotPending;
 
     private volatile Path logDirectory = Path.of("");
+    private volatile ErasurePolicy policy = ErasurePolicy.NONE;
+
+    /** Whether the voter began to close while a change was undecided. The next start replays it. Apply thread only. */
+    private boolean abandoned;
 
     public SubjectKeyStateMachine(VoterDirectory directory, LeafTransfer.Source peers) {
         this.file = directory.subjectKeys();
@@ -81,6 +87,11 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
         }));
     }
 
+    /** Sets the policy. Call it before Raft starts. */
+    public void setPolicy(ErasurePolicy erasurePolicy) {
+        policy = erasurePolicy;
+    }
+
     public SubjectKeyTable table() {
         return table;
     }
@@ -107,8 +118,10 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
-        SubjectKeyChange change =
-                SubjectKeyChange.decode(entry.getStateMachineLogEntry().getLogData());
+        SubjectKeyChange change = findAllowedChange(entry).orElse(new SubjectKeyChange.Create(new TreeMap<>()));
+        if (abandoned) {
+            return CompletableFuture.failedFuture(new IOException("the voter is closing"));
+        }
         table.apply(change, TermIndex.valueOf(entry.getTerm(), entry.getIndex()));
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         if (change instanceof SubjectKeyChange.Erase) {
@@ -120,10 +133,48 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
+    private Optional<SubjectKeyChange> findAllowedChange(LogEntryProto entry) {
+        try {
+            SubjectKeyChange change =
+                    SubjectKeyChange.decode(entry.getStateMachineLogEntry().getLogData());
+            boolean allowed = switch (change) {
+                // An empty key is a tombstone.
+                case SubjectKeyChange.Create(var keys) -> keys.values().stream().allMatch(key -> key.length > 0);
+                case SubjectKeyChange.Erase(String subject) -> awaitDecision(subject);
+                case SubjectKeyChange.RollSegment _ -> true;
+            };
+            if (allowed || abandoned) {
+                return Optional.of(change);
+            }
+        } catch (IllegalArgumentException malformed) {
+            if (!policy.isActive()) {
+                throw malformed;
+            }
+        }
+        LOG.error(
+                "Ignored an invalid change of the subject keys in term {}. No key was lost. That term's leader may be lying (docs/how-to/share-a-ledger.md)",
+                entry.getTerm());
+        return Optional.empty();
+    }
+
+    private boolean awaitDecision(String subject) {
+        while (!abandoned) {
+            try {
+                return policy.allows(subject);
+            } catch (LedgerException undecided) {
+                abandoned = isClosing();
+                LockSupport.parkNanos(LeafTransfer.RETRY_DELAY_NANOS / 10);
+            }
+        }
+        return false;
+    }
+
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        table.applied(TermIndex.valueOf(term, index));
-        super.notifyTermIndexUpdated(term, index);
+        if (!abandoned) {
+            table.applied(TermIndex.valueOf(term, index));
+            super.notifyTermIndexUpdated(term, index);
+        }
     }
 
     /** Does not advance the applied index: a snapshot notification carries a configuration that is far ahead. */
@@ -183,7 +234,11 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
         copying = true;
         Thread.ofPlatform().daemon().name("subject-keys-copy").start(() -> {
             try {
-                table.replaceWith(SubjectKeyTransfer.fetch(peers, leader.getId()));
+                SubjectKeyTable copy = SubjectKeyTransfer.fetch(peers, leader.getId());
+                if (policy.isActive() && !table.isKeptBy(copy, policy::allows)) {
+                    throw new IOException("the leader's table drops or changes keys without an erasure in the ledger");
+                }
+                table.replaceWith(copy);
                 transfer.wipe();
                 takeSnapshot();
                 done.complete(durable());

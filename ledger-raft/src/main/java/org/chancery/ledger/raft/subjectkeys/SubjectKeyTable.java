@@ -1,4 +1,5 @@
 package org.chancery.ledger.raft.subjectkeys;
+import java.util.function.Predicate;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -178,6 +179,13 @@ public final class SubjectKeyTable {
         }
         DataFiles.syncDirectory(file.toAbsolutePath().getParent());
         return applied;
+    }
+
+    /** Returns whether the other table has all of this one's keys and tombstones, except for erasures that are allowed. */
+    boolean isKeptBy(SubjectKeyTable other, Predicate<String> mayErase) {
+        return decode(encode()).unsaved.entrySet().stream().allMatch(own -> other.lookUp(own.getKey())
+                .filter(key -> Arrays.equals(key, own.getValue()) || key.length == 0 && mayErase.test(own.getKey()))
+                .isPresent());
     }
 
     /** Replaces the whole content with that of a table that is no longer used. */

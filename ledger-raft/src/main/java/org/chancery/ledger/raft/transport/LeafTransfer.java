@@ -1,4 +1,5 @@
 package org.chancery.ledger.raft.transport;
+import java.util.Objects;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +23,7 @@ import org.chancery.ledger.log.LogStore;
  * Catches up a voter that is behind the start of the leader's Raft log, by copying the missing leaves from the leader's
  * store in chunks.
  *
- * <p>Request: first leaf wanted (8 bytes). Response: the store's applied Raft term (8) and index (8), its leaf count
+ * <p>Request: first leaf wanted (8 bytes), and one more byte if only the root is wanted. Response: the store's applied Raft term (8) and index (8), its leaf count
  * (8), the root over the leaves before the first one wanted, or over all if there are fewer (32), then for each leaf:
  * term (8), id (16), length (4) and bytes of the public part, length (4) and bytes of the private part.
  */
@@ -94,6 +95,12 @@ public final class LeafTransfer {
         return fetchChunk(source, peer, Long.MAX_VALUE).size();
     }
 
+    /** Returns the root over a peer's first leaves, or over all if it has fewer. */
+    public static Hash fetchRoot(Source source, ByteString peer, long size) throws IOException {
+        ByteString request = wrap(ByteBuffer.allocate(Long.BYTES + 1).putLong(size));
+        return decode(source.request(peer, request), size).root();
+    }
+
     /** Fetches one chunk of a peer's leaves, starting at this index. */
     public static List<Leaf> fetchLeaves(Source source, ByteString peer, long from) throws IOException {
         List<Leaf> leaves = fetchChunk(source, peer, from).leaves();
@@ -152,7 +159,7 @@ public final class LeafTransfer {
                 .putLong(size)
                 .put(store.root(Math.min(from, size)).bytes())));
         int bytes = 0;
-        for (long next = from; next < size && bytes < CHUNK_BYTES; ) {
+        for (long next = from; request.size() == Long.BYTES && next < size && bytes < CHUNK_BYTES; ) {
             for (Leaf leaf : store.leaves(next, Math.min(size, next + READ_BATCH_SIZE))) {
                 ByteString piece = encode(leaf);
                 pieces.add(piece);
@@ -193,7 +200,7 @@ public final class LeafTransfer {
     }
 
     private static byte[] readBytes(ByteBuffer in) {
-        byte[] bytes = new byte[in.getInt()];
+        byte[] bytes = new byte[Objects.checkIndex(in.getInt(), in.remaining() + 1)];
         in.get(bytes);
         return bytes;
     }

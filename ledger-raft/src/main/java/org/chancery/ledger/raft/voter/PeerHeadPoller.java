@@ -1,4 +1,6 @@
 package org.chancery.ledger.raft.voter;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,12 +31,14 @@ public final class PeerHeadPoller implements AutoCloseable {
     private final Map<String, Thread> threads = new HashMap<>();
     private final RaftVoter voter;
     private final RaftGroupId group;
+    private final Optional<ForkDetector> forks;
     private volatile boolean closed;
 
     private record PeerState(TreeHead head, int format, long receivedAt) {}
 
     /** @param group the Raft group of the ledger to poll */
-    PeerHeadPoller(RaftVoter voter, RaftGroupId group) {
+    PeerHeadPoller(RaftVoter voter, RaftGroupId group, Optional<ForkDetector> forks) {
+        this.forks = forks;
         this.group = group;
         this.voter = voter;
         startPollers();
@@ -67,10 +71,16 @@ public final class PeerHeadPoller implements AutoCloseable {
             try {
                 ByteString response =
                         voter.connections().request(group, peer.getId(), LeafTransfer.headRequest(), REQUEST_TIMEOUT);
-                states.put(
-                        peer.getId().toString(), new PeerState(parseHead(response), format(peer), System.nanoTime()));
-            } catch (IOException | RuntimeException unreachable) {
+                TreeHead head = parseHead(response);
+                states.put(peer.getId().toString(), new PeerState(head, format(peer), System.nanoTime()));
+                if (forks.isPresent()) {
+                    // This thread gets interrupted, which would close the store's files.
+                    CompletableFuture.runAsync(() -> forks.get().compare(peer.getId().toString(), head), PeerRpc.EXECUTOR).get();
+                }
+            } catch (IOException | ExecutionException | RuntimeException unreachable) {
                 // detected by the age of its last response
+            } catch (InterruptedException e) {
+                return;
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);

@@ -31,7 +31,6 @@ public final class RunningVoter implements AutoCloseable {
 
     /**
      * @param nodes the cluster's nodes; empty if all voters run in this process
-     * @param rpc RPC to remote voters
      */
     public RunningVoter(
             RaftVoter voter,
@@ -41,13 +40,14 @@ public final class RunningVoter implements AutoCloseable {
             GroupCipher cipher,
             ConsortiumFilter consortium,
             Optional<ClusterNodeRegistry> nodes,
-            PeerRpc rpc,
-            VoterDirectory directory) {
+            VoterSlot slot) {
+        PeerRpc rpc = slot.rpc();
+        VoterDirectory directory = slot.directory();
         this.leaderPlacement = nodes.map(list -> new LeaderPlacement(voter, sideLedgers, list, rpc, directory));
         this.failoverDetector = nodes.map(list -> new FastFailoverDetector(voter, rpc));
         this.reconciler = nodes.map(list -> new MembershipReconciler(voter, sideLedgers, list, rpc));
         this.peerHeads =
-                nodes.map(list -> new PeerHeadPoller(voter, voter.membership().ledgerGroup()));
+                nodes.map(list -> new PeerHeadPoller(voter, voter.membership().ledgerGroup(), Optional.of(new ForkDetector(voter, consortium, slot::stopInBackground))));
         this.voter = voter;
         this.subjectKeyMachine = subjectKeyMachine;
         this.main = new LedgerReplica(voter, voter.membership().ledgerGroup(), voter.store(), signer);

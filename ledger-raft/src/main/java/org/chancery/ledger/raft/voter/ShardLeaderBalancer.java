@@ -45,7 +45,7 @@ final class ShardLeaderBalancer implements AutoCloseable {
         this.replica = replica;
         this.messaging = messaging;
         this.rank = rank;
-        this.peerHeads = new PeerHeadPoller(replica.voter(), replica.group());
+        this.peerHeads = new PeerHeadPoller(replica.voter(), replica.group(), Optional.empty());
         this.thread = new PollingThread(
                 "shard-balancer",
                 POLL_INTERVAL_MILLIS,

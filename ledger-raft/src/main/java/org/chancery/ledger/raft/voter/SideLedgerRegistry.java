@@ -1,4 +1,5 @@
 package org.chancery.ledger.raft.voter;
+import java.util.function.BooleanSupplier;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,6 +58,7 @@ public final class SideLedgerRegistry implements AutoCloseable {
     private final Supplier<LogSigningKeys> key;
     private final GroupCipher cipher;
     private final Clock clock;
+    private final BooleanSupplier shared;
     private final Function<String, CosignatureCollector> witnesses;
     private final Map<String, OpenLedger> opened = new ConcurrentSkipListMap<>();
     private final Map<String, LedgerReplica> replicas = new ConcurrentSkipListMap<>();
@@ -82,7 +84,8 @@ public final class SideLedgerRegistry implements AutoCloseable {
             Supplier<LogSigningKeys> key,
             GroupCipher cipher,
             Function<String, CosignatureCollector> witnesses,
-            Clock clock) {
+ BooleanSupplier shared, Clock clock) {
+ this.shared = shared;
         this.witnesses = witnesses;
         this.slot = slot;
         this.membership = membership;
@@ -133,7 +136,8 @@ public final class SideLedgerRegistry implements AutoCloseable {
                     signer::onLeafAdded,
                     peers.apply(group),
                     slot::markFailed);
-            OpenLedger side = new OpenLedger(
+            machine.setFilter(new SideLedgerFilter(shared, store.size() == 0));
+ OpenLedger side = new OpenLedger(
                     directory, store, signer, new RaftVoter.GroupSpec(origin(directory.name()), initialGroup, machine));
             opened.put(directory.name(), side);
             return side;

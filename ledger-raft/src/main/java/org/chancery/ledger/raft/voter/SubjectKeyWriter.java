@@ -1,4 +1,5 @@
 package org.chancery.ledger.raft.voter;
+import org.chancery.ledger.Violation;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -63,6 +64,7 @@ final class SubjectKeyWriter {
         if (slot.requireRunning().peerHeads().isEmpty()) {
             return commitLocally(change, requestId);
         }
+        requireAllowed(change);
         long deadline = System.nanoTime() + timeout.toNanos();
         LedgerException failure = new LedgerException.NoQuorum("the subject key group has no leader with a majority");
         do {
@@ -81,6 +83,14 @@ final class SubjectKeyWriter {
             }
         } while (pause(RETRY_DELAY_NANOS, deadline));
         throw failure;
+    }
+
+    private void requireAllowed(SubjectKeyChange change) {
+        if (change instanceof SubjectKeyChange.Erase(String subject)
+                && !new LedgerErasurePolicy(slot, slot.requireRunning().consortium()).allows(subject)) {
+            throw new LedgerException.Invalid(new Violation(
+                    Violation.Rule.AUTHORITY, "not every organisation that needs the key has confirmed its erasure"));
+        }
     }
 
     private long forward(RaftPeerId leader, SubjectKeyChange change) {
@@ -116,6 +126,7 @@ final class SubjectKeyWriter {
     }
 
     private long commitLocally(SubjectKeyChange change, UUID requestId) {
+        requireAllowed(change);
         RaftVoter member = slot.requireRunning().voter();
         new LeaderQuorumCheck(member.subjectKeyGroup(), running).awaitWritable();
         try {

@@ -116,8 +116,14 @@ public final class VoterSlot {
         failure = Optional.of(reason);
     }
 
+    /** Stops the voter until its process is restarted. Its own threads may call this. */
+    void stopInBackground(LedgerException reason) {
+        markFailed(reason);
+        Thread.ofPlatform().daemon().name("stop-" + id).start(this::stop);
+    }
+
     /** Stops the voter if it is running, and keeps its last tree heads. */
-    public void stop() {
+    public synchronized void stop() {
         Optional<RunningVoter> stopping = running;
         stopping.ifPresent(voter -> {
             head(Optional.empty());

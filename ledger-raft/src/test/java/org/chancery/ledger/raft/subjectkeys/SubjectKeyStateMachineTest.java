@@ -127,4 +127,15 @@ class SubjectKeyStateMachineTest {
                 .orTimeout(60, TimeUnit.SECONDS)
                 .join();
     }
+
+    @Test
+    void copyOfASharedLedgersTableMustKeepEveryKeyThatMayNotBeErased() {
+        SubjectKeyTable copy = SubjectKeyTable.decode(machine.table().encode());
+        copy.apply(new SubjectKeyChange.Erase(ERASED), TermIndex.valueOf(1, index));
+
+        assertThat(machine.table().isKeptBy(copy, ERASED::equals)).isTrue();
+        assertThat(machine.table().isKeptBy(copy, KEPT::equals)).isFalse();
+        assertThat(machine.table().isKeptBy(new SubjectKeyTable(), _ -> true)).isFalse();
+        assertThat(copy.isKeptBy(machine.table(), _ -> true)).as("an erased key that returns").isFalse();
+    }
 }

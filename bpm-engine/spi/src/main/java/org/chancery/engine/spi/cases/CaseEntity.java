@@ -32,7 +32,11 @@ public record CaseEntity(
 
     /** Returns whether the case was opened without an applicant. */
     public boolean isExOfficio() {
-        return isOpenedByTwin() || applicant.equals(Actor.NO_APPLICANT);
+        return isExOfficio(applicant);
+    }
+
+    static boolean isExOfficio(String applicant) {
+        return applicant.equals(Actor.TWIN.personId()) || applicant.equals(Actor.NO_APPLICANT);
     }
 
     public boolean isOpenedByTwin() {

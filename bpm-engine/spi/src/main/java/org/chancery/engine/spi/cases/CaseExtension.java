@@ -56,4 +56,15 @@ public interface CaseExtension extends EngineModule {
     default Optional<String> vetoAccess(Connection connection, CaseEntity subject, Actor user) {
         return Optional.empty();
     }
+
+    /**
+     * Returns the number of the case to which an item of this module belongs, so that its owner executes a command on a
+     * shared ledger. An empty number stands for the portal.
+     *
+     * @param command the name of any module's command
+     * @param id the command's first argument after its user
+     */
+    default Optional<String> findCaseOfItem(Connection connection, String command, String id) {
+        return Optional.empty();
+    }
 }

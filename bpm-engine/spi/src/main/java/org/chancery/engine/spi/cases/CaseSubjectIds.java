@@ -24,9 +24,14 @@ public record CaseSubjectIds(String applicant, String idempotencyKey) {
      * affect every city case.
      */
     public static CaseSubjectIds of(CaseEntity caseEntity) {
-        CaseSubjectIds persons = new CaseSubjectIds(caseEntity.applicant(), caseEntity.idempotencyKey());
-        return caseEntity.isExOfficio()
-                ? new CaseSubjectIds(persons.pseudonym(FormField.APPLICANT), caseEntity.idempotencyKey())
+        return of(caseEntity.applicant(), caseEntity.idempotencyKey());
+    }
+
+    /** Like {@link #of(CaseEntity)}, from the case's columns. */
+    public static CaseSubjectIds of(String applicant, String idempotencyKey) {
+        CaseSubjectIds persons = new CaseSubjectIds(applicant, idempotencyKey);
+        return CaseEntity.isExOfficio(applicant)
+                ? new CaseSubjectIds(persons.pseudonym(FormField.APPLICANT), idempotencyKey)
                 : persons;
     }
 

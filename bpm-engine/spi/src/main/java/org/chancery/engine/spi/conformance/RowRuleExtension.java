@@ -1,4 +1,7 @@
 package org.chancery.engine.spi.conformance;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.Optional;
 
 import org.chancery.engine.api.module.EngineModule;
 
@@ -10,4 +13,12 @@ import org.chancery.engine.api.module.EngineModule;
 public interface RowRuleExtension extends EngineModule {
     /** The verdict must depend on nothing but the argument. A runtime exception counts as a malformed record. */
     void checkRows(RecordedRows record) throws InvalidRecordException;
+
+    /**
+     * Returns the checks that need personal data, by the type of the event that a step records. Validation cannot read such
+     * data, so each member's witness runs them before it attests the record. A check returns the deviation, in English.
+     */
+    default Map<String, Function<RecordedStep, Optional<String>>> personalDataChecks() {
+        return Map.of();
+    }
 }

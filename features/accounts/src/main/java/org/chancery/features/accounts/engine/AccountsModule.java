@@ -1,4 +1,7 @@
 package org.chancery.features.accounts.engine;
+import org.chancery.engine.spi.conformance.RecordedStep;
+import java.util.function.Function;
+import java.util.Map;
 
 import java.sql.Connection;
 import java.util.List;
@@ -180,5 +183,10 @@ public final class AccountsModule
     @Override
     public void checkRows(RecordedRows record) throws InvalidRecordException {
         new BookRowRule(record).check();
+    }
+
+    @Override
+    public Map<String, Function<RecordedStep, Optional<String>>> personalDataChecks() {
+        return Map.of("payment-ordered", PayeeCheck::findDeviation);
     }
 }

@@ -1,4 +1,5 @@
 package org.chancery.features.appointments.engine;
+import java.util.Optional;
 
 import java.sql.Connection;
 import java.util.List;
@@ -98,5 +99,12 @@ public final class AppointmentsModule
     @Override
     public Set<String> nonFlowTransitions() {
         return EVENT_TYPES;
+    }
+
+    @Override
+    public Optional<String> findCaseOfItem(Connection connection, String command, String id) {
+        return command.matches("appointments\\.(move|cancel|mark)")
+                ? new VisitRepository(connection).find(id).map(visit -> visit.caseNumber().orElse(""))
+                : Optional.empty();
     }
 }

@@ -1,4 +1,5 @@
 package org.chancery.features.voting.engine;
+import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,9 @@ record CreateElectionTask(
     @Override
     public void run(Context handlerContext) {
         ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
+        if (EngineTransaction.of(context.connection()).memberScope().isShared()) {
+            throw new EngineException.NotPermitted("consortium.side-ledger", Map.of());
+        }
         ElectionRepository elections = new ElectionRepository(context.connection());
         if (elections.findByCase(context.caseNumber()).isPresent()) {
             resume(context, Phase.KEY_CEREMONY);

@@ -1,4 +1,5 @@
 package org.chancery.features.registers.engine;
+import java.time.Duration;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -224,6 +225,18 @@ public record RegisterReader(Connection connection) {
                         .filter(entry ->
                                 !entry.closed() && entry.read(fields.account()).isPresent())
                         .map(entry -> toPayee(entry, fields)));
+    }
+
+    /** Returns what {@link #findPayee} can have returned at a moment, if clocks differ by up to this much. */
+    public List<Payee> findPayeesAround(String register, String key, Instant at, Duration skew) {
+        EntryRepository entries = new EntryRepository(connection, register);
+        LocalDate day = LocalDate.ofInstant(at, EngineTransaction.zone());
+        return findDeclaration(register).flatMap(RegisterDeclaration::payee).stream()
+                .flatMap(fields -> Stream.of(at.minus(skew), at.minusMillis(1), at, at.plus(skew))
+                        .flatMap(moment -> entries.find(key, day, Optional.of(moment)).stream())
+                        .filter(entry -> !entry.closed())
+                        .map(entry -> toPayee(entry, fields)))
+                .toList();
     }
 
     private static Payee toPayee(EntryVersion entry, RegisterDeclaration.PayeeFields fields) {

@@ -1,0 +1,110 @@
+package org.chancery.ledger.raft.voter;
+import java.util.Set;
+import java.io.UncheckedIOException;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.chancery.ledger.Leaf;
+import org.slf4j.Logger;
+import org.chancery.ledger.ByzantineQuorum;
+import org.chancery.ledger.MemberRoster;
+import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
+import org.chancery.ledger.raft.transport.LeafTransfer;
+import java.nio.charset.StandardCharsets;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.raft.consortium.ConsortiumFilter;
+import java.io.IOException;
+import java.util.Optional;
+import org.chancery.ledger.raft.consensus.RaftVoter;
+import org.chancery.ledger.LedgerException;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+
+/**
+ * Compares this voter's log with those of the other organisations. A lying leader can commit different entries on different
+ * voters, and Raft does not notice that.
+ *
+ * <p>A peer may lie about its log, so one that differs is only reported. Once more differ than the roster tolerates liars,
+ * an honest one is among them, and this voter stops. Thread-safe, with one thread for each peer.
+ */
+final class ForkDetector {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ForkDetector.class);
+
+    private final RaftVoter voter;
+    private final ConsortiumFilter consortium;
+    private final Consumer<LedgerException> stop;
+
+    /** The peers whose logs differ. */
+    private final Set<String> forks = new ConcurrentSkipListSet<>();
+
+    /** @param stop stops the voter for this reason */
+    ForkDetector(RaftVoter voter, ConsortiumFilter consortium, Consumer<LedgerException> stop) {
+        this.voter = voter;
+        this.consortium = consortium;
+        this.stop = stop;
+    }
+
+    /** @param head what the peer has just reported */
+    void compare(String peer, TreeHead head) {
+        Optional<MemberRoster> roster = consortium.roster().filter(MemberRoster::isShared);
+        if (roster.flatMap(members -> members.findByNode(peer)).isEmpty()) {
+            return;
+        }
+        long size = Math.min(head.size(), voter.store().size());
+        if (size == head.size() ? voter.store().root(size).equals(head.root()) : agrees(peer, size)) {
+            forks.remove(peer);
+            return;
+        }
+        if (!forks.contains(peer)) {
+            keepEvidence(peer, findFirstDifference(peer, size));
+            forks.add(peer);
+        }
+        if (forks.size() > ByzantineQuorum.toleratedLiars(roster.orElseThrow().members().size())) {
+            String reason = "This node has stopped, because the logs of " + String.join(" and ", forks)
+                    + " differ from its own. Nothing that has a receipt is lost. Recover together with the other"
+                    + " organisations (docs/how-to/share-a-ledger.md)";
+            LOG.error(reason);
+            stop.accept(new LedgerException.Unavailable(reason));
+        }
+    }
+
+    private boolean agrees(String peer, long size) {
+        try {
+            return LeafTransfer.fetchRoot(source(), ByteString.copyFromUtf8(peer), size)
+                    .equals(voter.store().root(size));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private long findFirstDifference(String peer, long differentSize) {
+        long same = 0;
+        long different = differentSize;
+        while (different - same > 1) {
+            long middle = (same + different) >>> 1;
+            if (agrees(peer, middle)) {
+                same = middle;
+            } else {
+                different = middle;
+            }
+        }
+        return same;
+    }
+
+    private void keepEvidence(String peer, long index) {
+        Leaf own = voter.store().leaf(index);
+        Leaf other;
+        try {
+            other = LeafTransfer.fetchLeaves(source(), ByteString.copyFromUtf8(peer), index).getFirst();
+        } catch (IOException | RuntimeException withheld) {
+            other = new Leaf(index, 0, own.id(), peer.getBytes(StandardCharsets.UTF_8), new byte[0]);
+        }
+        consortium.addFork(
+                other,
+                "%s reports another entry %d, of term %d. This node has %s there, of term %d"
+                        .formatted(peer, index, other.term(), own.id(), own.term()));
+    }
+
+    private LeafTransfer.Source source() {
+        return voter.peersOf(voter.membership().ledgerGroup());
+    }
+}
