@@ -1,24 +1,4 @@
 package org.chancery.engine;
-import org.chancery.ledger.raft.consortium.ForkRecovery;
-import org.apache.ratis.server.protocol.TermIndex;
-import java.util.TreeMap;
-import java.util.stream.LongStream;
-import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.chancery.ledger.SubjectKeyStore;
-import org.apache.ratis.protocol.ClientId;
-import org.chancery.ledger.raft.subjectkeys.SubjectKeyChange;
-import org.chancery.engine.api.erasure.ErasureService;
-import java.util.HashMap;
-import org.apache.ratis.util.ProtoUtils;
-import org.chancery.ledger.raft.consensus.EntryProposal;
-import org.apache.ratis.server.RaftServer;
-import java.time.Clock;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.chancery.ledger.LedgerNodeConfig;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -41,28 +21,43 @@ import java.nio.file.StandardCopyOption;
 import java.security.KeyFactory;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ProtoUtils;
 import org.chancery.audit.VerifyCommand;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineAvailability;
@@ -82,18 +77,23 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.Violation;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.ledger.raft.consensus.EntryProposal;
 import org.chancery.ledger.raft.consensus.LedgerAppender;
 import org.chancery.ledger.raft.consensus.RaftVoter;
+import org.chancery.ledger.raft.consortium.ForkRecovery;
 import org.chancery.ledger.raft.consortium.RosterFile;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
+import org.chancery.ledger.raft.subjectkeys.SubjectKeyChange;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.ledger.verify.ReceiptText;
 import org.chancery.testkit.Suite;
@@ -621,7 +621,9 @@ class ConsortiumIT {
                                         .setClientId(ClientId.randomId().toByteString())
                                         .setLogData(new EntryProposal(last.getTerm(), other).encode())))
                         .build());
-        await("the other history", () -> nodes.get(victim).ledger().find(other.id()).isPresent());
+        await(
+                "the other history",
+                () -> nodes.get(victim).ledger().find(other.id()).isPresent());
         return other.id();
     }
 
@@ -664,9 +666,12 @@ class ConsortiumIT {
         nodes.remove(LIAR).stop();
         lead(PORTAL);
         complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
-        
+
         assertThat(nodes.get(REVENUE).ledger().find(other)).isEmpty();
-        assertThat(nodes.get(REVENUE).ledger().receipt(nodes.get(REVENUE).ledger().head().size() - 1)).isNotNull();
+        assertThat(nodes.get(REVENUE)
+                        .ledger()
+                        .receipt(nodes.get(REVENUE).ledger().head().size() - 1))
+                .isNotNull();
         assertThat(engine(REVENUE).audit(TestActors.AUDITOR).differences()).isEmpty();
     }
 
@@ -676,12 +681,11 @@ class ConsortiumIT {
 
     /** Commits a change of the subject keys as a modified node would. */
     private void changeKeysAsLiar(ByteString change) throws Exception {
-        await("the lead of the keys", () -> raft(LIAR).subjectKeyGroup().getInfo().isLeaderReady());
+        await(
+                "the lead of the keys",
+                () -> raft(LIAR).subjectKeyGroup().getInfo().isLeaderReady());
         assertThat(raft(LIAR)
-                        .submit(
-                                raft(LIAR).membership().subjectKeyGroup(),
-                                change,
-                                RaftClientRequest.writeRequestType())
+                        .submit(raft(LIAR).membership().subjectKeyGroup(), change, RaftClientRequest.writeRequestType())
                         .get()
                         .isSuccess())
                 .isTrue();
@@ -734,7 +738,9 @@ class ConsortiumIT {
                         person,
                         ErasureService.LegalBasis.COURT_ORDER,
                         true));
-        await("the erasure", () -> nodes.keySet().stream().allMatch(node -> keys(node).isErased(person)));
+        await(
+                "the erasure",
+                () -> nodes.keySet().stream().allMatch(node -> keys(node).isErased(person)));
         await("its record", () -> erasures.get(first, id).state() == ErasureService.State.ERASED);
         assertThat(nodes.get(MARKET).consortium().rejectedEntries()).isEmpty();
     }

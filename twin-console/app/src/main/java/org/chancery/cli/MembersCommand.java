@@ -1,24 +1,26 @@
 package org.chancery.cli;
-import org.chancery.ledger.raft.consortium.ForkRecovery;
-import java.time.Clock;
-import org.chancery.startup.DataDirectory;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.SortedMap;
 import org.chancery.OfflineNode;
 import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.raft.consortium.ForkRecovery;
 import org.chancery.ledger.raft.consortium.RosterFile;
 import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
 import org.chancery.ledger.verify.SignedRoster;
+import org.chancery.startup.DataDirectory;
 import org.chancery.terminal.CliTerminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The commands with which officers prepare a roster. They do not contact a node; the leader records the signed file. */
-@Command(name = "members", description = "Prepare and sign the roster of the organisations that share the ledger, or recover from a fork.")
+@Command(
+        name = "members",
+        description = "Prepare and sign the roster of the organisations that share the ledger, or recover from a fork.")
 final class MembersCommand {
 
     private final CliTerminal terminal;

@@ -1,7 +1,4 @@
 package org.chancery.engine.erasure;
-import org.chancery.engine.spi.cases.OwnedRows;
-import org.chancery.engine.deployment.DeploymentResourceCache;
-import org.chancery.engine.api.erasure.ErasureService.HoldKind;
 
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -11,10 +8,13 @@ import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.api.RecordId;
 import org.chancery.engine.api.erasure.ErasureService.Erasure;
+import org.chancery.engine.api.erasure.ErasureService.HoldKind;
 import org.chancery.engine.api.erasure.ErasureService.State;
+import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -34,7 +34,8 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
     private final Clock clock;
     private final ErasureHoldPolicy holds;
 
-    public CaseErasureExecutor(TransactionRunner transactions, SubjectKeyStore keys, DeploymentResourceCache files, Clock clock) {
+    public CaseErasureExecutor(
+            TransactionRunner transactions, SubjectKeyStore keys, DeploymentResourceCache files, Clock clock) {
         this.holds = new ErasureHoldPolicy(files, clock);
         this.transactions = transactions;
         this.keys = keys;
@@ -43,7 +44,8 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
 
     @Override
     protected List<Erasure> findUnfinished() {
-        transactions.run(connection -> new ErasureRepository(connection).findOwnRequestsConfirmedElsewhere())
+        transactions
+                .run(connection -> new ErasureRepository(connection).findOwnRequestsConfirmedElsewhere())
                 .forEach(this::followUnlessHeld);
         return transactions.run(connection -> new ErasureRepository(connection).findUnfinished());
     }
@@ -52,7 +54,9 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
     private void followUnlessHeld(Erasure foreign) {
         List<CaseEntity> own = findUnconfirmedCases(foreign, true);
         if (!own.isEmpty()
-                && transactions.run(connection -> holds.findHolds(connection, own, foreign.person())).isEmpty()) {
+                && transactions
+                        .run(connection -> holds.findHolds(connection, own, foreign.person()))
+                        .isEmpty()) {
             own.forEach(caseEntity -> propagateTo(caseEntity, foreign, Set.of()));
         }
     }
@@ -71,9 +75,10 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
         SubjectKeyStore.PurgeResult purge = keys.eraseAll(erasure.keys());
         propagateToOtherCases(erasure); // a case may have been submitted before the key was destroyed
         Set<String> erased = erasure.keys();
-        List<Erasure> confirmed =
-                transactions.run(connection -> new ErasureRepository(connection).findConfirmed(erasure.person()).stream()
-    .filter(related -> OwnedRows.ownsCase(connection, related.caseNumber())).toList());
+        List<Erasure> confirmed = transactions.run(connection -> new ErasureRepository(connection)
+                .findConfirmed(erasure.person()).stream()
+                        .filter(related -> OwnedRows.ownsCase(connection, related.caseNumber()))
+                        .toList());
         confirmed.stream()
                 .filter(related -> erased.containsAll(related.keys()))
                 .forEach(related -> recordErased(related, purge));

@@ -1,5 +1,4 @@
 package org.chancery.engine.node;
-import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import org.chancery.engine.api.node.SideLedgerAdminService;
 import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.shard.DefaultShardCoordinator;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.LedgerException;

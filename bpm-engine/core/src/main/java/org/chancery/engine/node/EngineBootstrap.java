@@ -1,5 +1,4 @@
 package org.chancery.engine.node;
-import org.chancery.engine.signing.PersonalDataChecker;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -122,6 +121,7 @@ import org.chancery.engine.shard.DefaultShardCoordinator;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.engine.signing.CommandRecordMatcher;
+import org.chancery.engine.signing.PersonalDataChecker;
 import org.chancery.engine.sla.AwaitedStepListener;
 import org.chancery.engine.sla.CalendarRecorder;
 import org.chancery.engine.sla.DefaultSlaService;
@@ -183,7 +183,8 @@ public final class EngineBootstrap {
             Runnable deployServices,
             DefaultModelService models,
             TotalsPublisher totals,
-            CommandSigner.RecordMatcher recordMatcher, PersonalDataChecker personalData) {
+            CommandSigner.RecordMatcher recordMatcher,
+            PersonalDataChecker personalData) {
 
         /** Returns the services without forwarding to a leader. */
         public EngineServices services() {
@@ -340,7 +341,8 @@ public final class EngineBootstrap {
                 transactions, starter, rights, engine, models, keys, ledger, decryptor, assurance, shard.disclosures());
         DefaultUserTaskService tasks =
                 new DefaultUserTaskService(transactions, engine, models, keys, input, assurance, shard.disclosures());
-        CaseErasureExecutor erasureExecutor = new CaseErasureExecutor(transactions, keys, models.files(), config.clock());
+        CaseErasureExecutor erasureExecutor =
+                new CaseErasureExecutor(transactions, keys, models.files(), config.clock());
         DefaultSideLedgerAdminService ledgers =
                 new DefaultSideLedgerAdminService(transactions, ledger.sideLedgers(), config.clock());
         SchemaUpgrader upgrades =
@@ -363,7 +365,11 @@ public final class EngineBootstrap {
                         models.files(),
                         new CaseOpener(shard, starter, input, config.clock()),
                         config.clock()),
-                () -> { if (!ledger.memberScope().isShared()) { ledgers.run(); } }));
+                () -> {
+                    if (!ledger.memberScope().isShared()) {
+                        ledgers.run();
+                    }
+                }));
         config.recordKey().ifPresent(key -> leaderTasks.add(new NodeKeyRecorder(transactions, config.nodeId(), key)));
         CachePrefetcher prefetcher = new CachePrefetcher();
         CaseCertificationService certifications = new DefaultCaseCertificationService(
@@ -454,7 +460,8 @@ public final class EngineBootstrap {
                 () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models,
                 totals,
-                new CommandRecordMatcher(transactions, starter, tasks, new MandatePolicy(shard), keys, config), new PersonalDataChecker(context));
+                new CommandRecordMatcher(transactions, starter, tasks, new MandatePolicy(shard), keys, config),
+                new PersonalDataChecker(context));
     }
 
     /** The background tasks of a feature start once it is enabled. */

@@ -1,5 +1,4 @@
 package org.chancery.engine.persistence;
-import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -17,6 +16,7 @@ import org.chancery.engine.api.erasure.ErasureService.HoldKind;
 import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
 import org.chancery.engine.api.erasure.ErasureService.State;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 

@@ -1,8 +1,4 @@
 package org.chancery.engine.signing;
-import org.chancery.engine.api.erasure.ErasureService;
-import org.chancery.engine.persistence.ErasureRepository;
-import org.chancery.engine.spi.cases.CaseExtension;
-import org.chancery.engine.persistence.CaseRepository;
 
 import java.lang.reflect.Parameter;
 import java.sql.Connection;
@@ -10,9 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.api.RouteByCase;
 import org.chancery.engine.api.RouteById;
+import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.mandate.MandateInterceptor;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.sql.TransactionRunner;
 

@@ -1,38 +1,39 @@
 package org.chancery.engine.signing;
-import org.chancery.engine.api.EngineException;
-import java.util.ArrayList;
-import java.util.NoSuchElementException;
-import tools.jackson.core.JacksonException;
-import org.chancery.engine.spi.cases.CaseEntity;
-import org.chancery.engine.spi.conformance.RowChange;
-import org.chancery.engine.spi.record.ParsedTransition;
+
+import java.sql.Connection;
 import java.time.Duration;
-import java.util.stream.Collectors;
-import org.chancery.engine.spi.conformance.RecordEventReader;
-import org.chancery.engine.deployment.DeploymentResourceCache;
-import org.chancery.engine.module.EngineComponents;
-import org.chancery.engine.persistence.CaseLeafRepository;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
-import org.chancery.engine.spi.conformance.RecordedStep;
-import org.chancery.engine.api.module.EngineModules;
-import org.chancery.engine.spi.template.TemplateTask;
-import org.chancery.engine.spi.cases.EngineTransaction;
-import org.chancery.ledger.LedgerException;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.audit.conformance.ConformanceFinding;
-import java.util.function.Function;
-import java.sql.Connection;
-import java.util.List;
-import org.chancery.ledger.MemberRoster;
-import org.chancery.engine.spi.conformance.RowRuleExtension;
-import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.value.StoredVariable;
-import org.chancery.engine.gate.PrivatePart;
-import java.util.Map;
-import org.chancery.engine.persistence.CaseRepository;
-import java.util.HashMap;
+import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.gate.DecryptedRecord;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.module.EngineComponents;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.conformance.RecordEventReader;
+import org.chancery.engine.spi.conformance.RecordedStep;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.template.TemplateTask;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.MemberRoster;
+import tools.jackson.core.JacksonException;
 
 /**
  * Runs the modules' {@linkplain RowRuleExtension#personalDataChecks checks that need personal data} for this node's witness.
@@ -62,14 +63,16 @@ public record PersonalDataChecker(EngineComponents context) {
             if (!applied.test(index + 1)) {
                 throw new EngineException.NotCurrent(null);
             }
-            return context.transactions().run(connection -> check(connection, index, roster.get().maxSkew()));
+            return context.transactions()
+                    .run(connection -> check(connection, index, roster.get().maxSkew()));
         } catch (RuntimeException e) {
             throw new LedgerException.Unavailable("This node's database cannot check entry " + index + " yet", e);
         }
     }
 
     private List<ConformanceFinding> check(Connection connection, long index, Duration maxSkew) {
-        DecryptedRecord record = new DecryptedRecord(context.ledger(), context.ledger().leaf(index), context.decryptor());
+        DecryptedRecord record =
+                new DecryptedRecord(context.ledger(), context.ledger().leaf(index), context.decryptor());
         List<ConformanceFinding> findings = new ArrayList<>();
         Map<String, ParsedTransition> lastStarted = new HashMap<>();
         for (ParsedTransition event : record.transitions()) {

@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import org.chancery.ledger.SideLedgerAnchor;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -19,6 +18,7 @@ import org.chancery.engine.spi.conformance.RowChange;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.Violation.Rule;
 

@@ -1,15 +1,16 @@
 package org.chancery.engine.validation;
+
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.gate.OpenedRecord;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
-import java.util.regex.Matcher;
-import org.chancery.engine.spi.conformance.RowChange;
-import java.util.Optional;
 import org.chancery.engine.spi.cases.CaseSubjectIds;
-import java.time.Instant;
-
-import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RowChange;
 import org.chancery.ledger.Violation.Rule;
 
 /**
@@ -74,7 +75,8 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
         Matcher entry = ENTRY_KEY.matcher(subjectId);
         Optional<RowOwner> keeper = entry.matches()
                 ? owners.findCustodian("CH_REGISTER_DECLARATION", entry.group(1))
-                : Optional.of(RowOwner.PORTAL).filter(_ -> PORTAL_KEY.matcher(subjectId).matches());
+                : Optional.of(RowOwner.PORTAL)
+                        .filter(_ -> PORTAL_KEY.matcher(subjectId).matches());
         return keeper.orElse(RowOwner.of(RowOwner.Type.NOBODY));
     }
 
@@ -88,9 +90,10 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
             addUse(subjectIdsOf(rows.find("CH_CASE", number).row()).forSubject(party.text("PARTY_")), number, false);
         });
         record.part().actor().filter(this::isRequestBy).ifPresent(person -> state.add(REQUESTED + person));
-        inserted("CH_ERASURE_KEY").forEach(key -> release(
-                key.text("PERSON_ID_"),
-                rows.find("CH_ERASURE", key.text("ERASURE_ID_")).row().text("CASE_NUMBER_")));
+        inserted("CH_ERASURE_KEY")
+                .forEach(key -> release(
+                        key.text("PERSON_ID_"),
+                        rows.find("CH_ERASURE", key.text("ERASURE_ID_")).row().text("CASE_NUMBER_")));
         inState("CH_SUBJECT_ERASURE", "CONFIRMED").forEach(row -> state.add(ERASABLE + row.text("SUBJECT_")));
         inState("CH_ACCOUNT", "ERASING").forEach(row -> state.add(ERASABLE + ACCOUNT_KEY + row.text("PERSON_")));
         for (RowChange draft : rows.changes("CH_APPLICATION_DRAFT")) {

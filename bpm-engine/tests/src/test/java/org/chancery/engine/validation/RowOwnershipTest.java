@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.chancery.engine.api.account.OrganisationService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.SharedEngine;

@@ -1,14 +1,4 @@
 package org.chancery.features.accounts;
-import org.chancery.engine.api.node.EngineConfig;
-import java.util.stream.LongStream;
-import org.chancery.audit.conformance.ConformanceChecker;
-import org.chancery.audit.conformance.ConformanceFinding;
-import java.sql.SQLException;
-import java.nio.charset.StandardCharsets;
-import org.chancery.engine.spi.sql.Jdbc;
-import org.chancery.engine.fixtures.DatabaseFixture;
-import java.sql.Connection;
-import java.util.HexFormat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,22 +6,32 @@ import static org.chancery.features.accounts.BookFixture.COLLEAGUE;
 import static org.chancery.features.accounts.BookFixture.TREASURER;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.admin.ProcessAdminService;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.workbench.ModelCheckService;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.accounts.BookApprovalService.HoldReason;
 import org.chancery.features.registers.engine.RegisterSentences;
 import org.junit.jupiter.api.AfterAll;
@@ -101,12 +101,12 @@ class PayoutRuleTest {
             Map.entry("tell", "sendNotice; noticeZh=变更; noticeEn=Changed"));
 
     private static BookFixture node;
- private static EngineConfig.Database database;
+    private static EngineConfig.Database database;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
         node = new BookFixture(directory, pack(2, "a b pay"));
- database = DatabaseFixture.in(directory);
+        database = DatabaseFixture.in(directory);
     }
 
     @AfterAll
@@ -420,7 +420,7 @@ class PayoutRuleTest {
         node.ledger.setShared(true);
         try {
             complete(honest, TREASURER, COLLEAGUE);
-            
+
             swapPayees(diverted.field("key"), "accomplice");
             complete(diverted, TREASURER, COLLEAGUE);
             swapPayees(diverted.field("key"), "accomplice");

@@ -1,16 +1,17 @@
 package org.chancery.ledger.raft.consortium;
-import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.raft.storage.RaftGroupStorage;
-import java.nio.file.Path;
-import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.ledger.raft.storage.VoterDirectory;
-import java.util.List;
+
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
-import org.chancery.ledger.Violation;
-import org.chancery.ledger.raft.voter.GroupTopology;
+import java.util.List;
+import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.Violation;
+import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.ledger.raft.storage.RaftGroupStorage;
+import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.voter.GroupTopology;
 
 /** Makes a stopped node of a shared ledger give up its side of a fork, so that it copies the leader's log at its next start. */
 public final class ForkRecovery {

@@ -94,7 +94,10 @@ final class RejectedEntryStore {
         }
         entries = List.copyOf(all);
         if (violation.rule() == Violation.Rule.FORK) {
-            LOG.error("The log has forked, or a node lies about it: {}. The evidence is in {} (docs/how-to/share-a-ledger.md)", violation.detail(), file);
+            LOG.error(
+                    "The log has forked, or a node lies about it: {}. The evidence is in {} (docs/how-to/share-a-ledger.md)",
+                    violation.detail(),
+                    file);
             return;
         }
         LOG.error(

@@ -168,7 +168,11 @@ final class DefaultConsortium implements Consortium {
         }
         if (signed.roster().isShared()
                 && !filter().isShared()
-                && !slot.requireRunning().sideLedgers().tracker().pendingAnchors().isEmpty()) {
+                && !slot.requireRunning()
+                        .sideLedgers()
+                        .tracker()
+                        .pendingAnchors()
+                        .isEmpty()) {
             return Optional.of("a shared ledger has no city twin and no elections. Stop them, and wait for a minute");
         }
         return signed.findProblem(config.origin(), roster())

@@ -42,7 +42,8 @@ final class SideLedger extends VoterLedger {
     /** Empty on a shared ledger; see {@code SideLedgerFilter}. */
     @Override
     public Optional<Long> writableTerm() {
-        return super.writableTerm().filter(_ -> !group.ledger(slot.id()).memberScope().isShared());
+        return super.writableTerm()
+                .filter(_ -> !group.ledger(slot.id()).memberScope().isShared());
     }
 
     /** High-volume data must not use up the disk space that cases need. */

@@ -1,5 +1,4 @@
 package org.chancery.ledger.raft.group;
-import org.chancery.ledger.raft.voter.LedgerErasurePolicy;
 
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -30,6 +29,7 @@ import org.chancery.ledger.raft.storage.SideLedgerDirectory;
 import org.chancery.ledger.raft.storage.SideLedgerProgress;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyStateMachine;
+import org.chancery.ledger.raft.voter.LedgerErasurePolicy;
 import org.chancery.ledger.raft.voter.LocalLogView;
 import org.chancery.ledger.raft.voter.RunningVoter;
 import org.chancery.ledger.raft.voter.SideLedgerRegistry;
@@ -105,8 +105,8 @@ record VoterLauncher(
         Parameters tls = keys.tls(slot.id());
         nodes.ifPresent(list -> new RaftSenderInterceptor(list, consortium).install(tls));
         SubjectKeyStateMachine[] keyMachine = new SubjectKeyStateMachine[1];
-        SideLedgerRegistry sideLedgers =
-                new SideLedgerRegistry(slot, members, keys::requireLogKey, keys.cipher(), witnesses::forShard, consortium::isShared, clock);
+        SideLedgerRegistry sideLedgers = new SideLedgerRegistry(
+                slot, members, keys::requireLogKey, keys.cipher(), witnesses::forShard, consortium::isShared, clock);
         try {
             RaftVoter voter = RaftVoter.start(
                     slot.id(),
@@ -117,7 +117,7 @@ record VoterLauncher(
                     peers -> {
                         keyMachine[0] = new SubjectKeyStateMachine(directory, peers.apply(keyStorage.group()));
                         keyMachine[0].closeOnDamage(slot::markFailed);
- keyMachine[0].setPolicy(new LedgerErasurePolicy(slot, consortium));
+                        keyMachine[0].setPolicy(new LedgerErasurePolicy(slot, consortium));
                         LedgerStateMachine machine = new LedgerStateMachine(
                                 store,
                                 slot.rpc().observer(),
@@ -137,8 +137,7 @@ record VoterLauncher(
                         specs.addAll(sideLedgers.reopen(peers, established));
                         return specs;
                     });
-            return new RunningVoter(
-                    voter, keyMachine[0], signer, sideLedgers, keys.cipher(), consortium, nodes, slot);
+            return new RunningVoter(voter, keyMachine[0], signer, sideLedgers, keys.cipher(), consortium, nodes, slot);
         } catch (RuntimeException e) {
             signer.close();
             consortium.close();

@@ -1,11 +1,11 @@
 package org.chancery.ledger.raft.subjectkeys;
-import java.util.TreeMap;
-import java.util.Optional;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;

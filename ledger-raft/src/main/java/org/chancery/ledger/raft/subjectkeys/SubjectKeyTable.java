@@ -1,5 +1,4 @@
 package org.chancery.ledger.raft.subjectkeys;
-import java.util.function.Predicate;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -25,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -183,9 +183,11 @@ public final class SubjectKeyTable {
 
     /** Returns whether the other table has all of this one's keys and tombstones, except for erasures that are allowed. */
     boolean isKeptBy(SubjectKeyTable other, Predicate<String> mayErase) {
-        return decode(encode()).unsaved.entrySet().stream().allMatch(own -> other.lookUp(own.getKey())
-                .filter(key -> Arrays.equals(key, own.getValue()) || key.length == 0 && mayErase.test(own.getKey()))
-                .isPresent());
+        return decode(encode()).unsaved.entrySet().stream()
+                .allMatch(own -> other.lookUp(own.getKey())
+                        .filter(key ->
+                                Arrays.equals(key, own.getValue()) || key.length == 0 && mayErase.test(own.getKey()))
+                        .isPresent());
     }
 
     /** Replaces the whole content with that of a table that is no longer used. */

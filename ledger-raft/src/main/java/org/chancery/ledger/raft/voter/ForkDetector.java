@@ -1,22 +1,23 @@
 package org.chancery.ledger.raft.voter;
-import java.util.Set;
-import java.io.UncheckedIOException;
-import java.util.concurrent.ConcurrentSkipListSet;
-import org.chancery.ledger.Leaf;
-import org.slf4j.Logger;
-import org.chancery.ledger.ByzantineQuorum;
-import org.chancery.ledger.MemberRoster;
-import org.slf4j.LoggerFactory;
-import java.util.function.Consumer;
-import org.chancery.ledger.raft.transport.LeafTransfer;
-import java.nio.charset.StandardCharsets;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.raft.consortium.ConsortiumFilter;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.chancery.ledger.raft.consensus.RaftVoter;
-import org.chancery.ledger.LedgerException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.chancery.ledger.ByzantineQuorum;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.raft.consensus.RaftVoter;
+import org.chancery.ledger.raft.consortium.ConsortiumFilter;
+import org.chancery.ledger.raft.transport.LeafTransfer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares this voter's log with those of the other organisations. A lying leader can commit different entries on different
@@ -58,7 +59,8 @@ final class ForkDetector {
             keepEvidence(peer, findFirstDifference(peer, size));
             forks.add(peer);
         }
-        if (forks.size() > ByzantineQuorum.toleratedLiars(roster.orElseThrow().members().size())) {
+        if (forks.size()
+                > ByzantineQuorum.toleratedLiars(roster.orElseThrow().members().size())) {
             String reason = "This node has stopped, because the logs of " + String.join(" and ", forks)
                     + " differ from its own. Nothing that has a receipt is lost. Recover together with the other"
                     + " organisations (docs/how-to/share-a-ledger.md)";
@@ -94,7 +96,8 @@ final class ForkDetector {
         Leaf own = voter.store().leaf(index);
         Leaf other;
         try {
-            other = LeafTransfer.fetchLeaves(source(), ByteString.copyFromUtf8(peer), index).getFirst();
+            other = LeafTransfer.fetchLeaves(source(), ByteString.copyFromUtf8(peer), index)
+                    .getFirst();
         } catch (IOException | RuntimeException withheld) {
             other = new Leaf(index, 0, own.id(), peer.getBytes(StandardCharsets.UTF_8), new byte[0]);
         }

@@ -1,9 +1,10 @@
 package org.chancery.ledger.raft.voter;
-import org.chancery.ledger.raft.transport.LeafTransfer;
-import org.chancery.ledger.raft.consensus.RaftVoter;
-import org.chancery.ledger.raft.subjectkeys.ErasurePolicy;
-import org.chancery.ledger.raft.consortium.ConsortiumFilter;
+
 import java.time.Duration;
+import org.chancery.ledger.raft.consensus.RaftVoter;
+import org.chancery.ledger.raft.consortium.ConsortiumFilter;
+import org.chancery.ledger.raft.subjectkeys.ErasurePolicy;
+import org.chancery.ledger.raft.transport.LeafTransfer;
 
 /** Allows an erasure if the validator of the main ledger does. Before it refuses one, it catches up with that ledger. */
 public record LedgerErasurePolicy(VoterSlot slot, ConsortiumFilter consortium) implements ErasurePolicy {

@@ -1,6 +1,4 @@
 package org.chancery.ledger.raft.voter;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,7 +6,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -75,7 +75,9 @@ public final class PeerHeadPoller implements AutoCloseable {
                 states.put(peer.getId().toString(), new PeerState(head, format(peer), System.nanoTime()));
                 if (forks.isPresent()) {
                     // This thread gets interrupted, which would close the store's files.
-                    CompletableFuture.runAsync(() -> forks.get().compare(peer.getId().toString(), head), PeerRpc.EXECUTOR).get();
+                    CompletableFuture.runAsync(
+                                    () -> forks.get().compare(peer.getId().toString(), head), PeerRpc.EXECUTOR)
+                            .get();
                 }
             } catch (IOException | ExecutionException | RuntimeException unreachable) {
                 // detected by the age of its last response

@@ -46,8 +46,10 @@ public final class RunningVoter implements AutoCloseable {
         this.leaderPlacement = nodes.map(list -> new LeaderPlacement(voter, sideLedgers, list, rpc, directory));
         this.failoverDetector = nodes.map(list -> new FastFailoverDetector(voter, rpc));
         this.reconciler = nodes.map(list -> new MembershipReconciler(voter, sideLedgers, list, rpc));
-        this.peerHeads =
-                nodes.map(list -> new PeerHeadPoller(voter, voter.membership().ledgerGroup(), Optional.of(new ForkDetector(voter, consortium, slot::stopInBackground))));
+        this.peerHeads = nodes.map(list -> new PeerHeadPoller(
+                voter,
+                voter.membership().ledgerGroup(),
+                Optional.of(new ForkDetector(voter, consortium, slot::stopInBackground))));
         this.voter = voter;
         this.subjectKeyMachine = subjectKeyMachine;
         this.main = new LedgerReplica(voter, voter.membership().ledgerGroup(), voter.store(), signer);

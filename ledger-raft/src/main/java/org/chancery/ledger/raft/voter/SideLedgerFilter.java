@@ -1,12 +1,13 @@
 package org.chancery.ledger.raft.voter;
-import org.chancery.ledger.raft.consensus.EntryFilter;
-import org.chancery.ledger.Violation;
-import org.chancery.ledger.Leaf;
+
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.List;
-import org.chancery.ledger.LedgerEntry;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.Violation;
+import org.chancery.ledger.raft.consensus.EntryFilter;
 
 /**
  * Closes a side ledger once the main ledger is shared, because no member could validate its entries.

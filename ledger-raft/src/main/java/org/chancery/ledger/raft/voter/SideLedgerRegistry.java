@@ -1,5 +1,4 @@
 package org.chancery.ledger.raft.voter;
-import java.util.function.BooleanSupplier;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -84,8 +84,9 @@ public final class SideLedgerRegistry implements AutoCloseable {
             Supplier<LogSigningKeys> key,
             GroupCipher cipher,
             Function<String, CosignatureCollector> witnesses,
- BooleanSupplier shared, Clock clock) {
- this.shared = shared;
+            BooleanSupplier shared,
+            Clock clock) {
+        this.shared = shared;
         this.witnesses = witnesses;
         this.slot = slot;
         this.membership = membership;
@@ -137,7 +138,7 @@ public final class SideLedgerRegistry implements AutoCloseable {
                     peers.apply(group),
                     slot::markFailed);
             machine.setFilter(new SideLedgerFilter(shared, store.size() == 0));
- OpenLedger side = new OpenLedger(
+            OpenLedger side = new OpenLedger(
                     directory, store, signer, new RaftVoter.GroupSpec(origin(directory.name()), initialGroup, machine));
             opened.put(directory.name(), side);
             return side;

@@ -1,5 +1,4 @@
 package org.chancery.ledger.raft.voter;
-import org.chancery.ledger.Violation;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +18,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Violation;
 import org.chancery.ledger.raft.consensus.LeaderQuorumCheck;
 import org.chancery.ledger.raft.consensus.RaftVoter;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyChange;

@@ -136,6 +136,8 @@ class SubjectKeyStateMachineTest {
         assertThat(machine.table().isKeptBy(copy, ERASED::equals)).isTrue();
         assertThat(machine.table().isKeptBy(copy, KEPT::equals)).isFalse();
         assertThat(machine.table().isKeptBy(new SubjectKeyTable(), _ -> true)).isFalse();
-        assertThat(copy.isKeptBy(machine.table(), _ -> true)).as("an erased key that returns").isFalse();
+        assertThat(copy.isKeptBy(machine.table(), _ -> true))
+                .as("an erased key that returns")
+                .isFalse();
     }
 }

@@ -1,11 +1,12 @@
 package org.chancery.engine.spi.conformance;
-import org.chancery.ledger.SubjectKeyStore;
+
 import java.sql.Connection;
-import java.util.function.Function;
-import org.chancery.engine.spi.template.TemplateTask;
-import java.util.List;
-import org.chancery.engine.spi.record.ParsedTransition;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.template.TemplateTask;
+import org.chancery.ledger.SubjectKeyStore;
 
 /**
  * A step of a task template that an organisation has executed on a shared ledger. It is untrusted input.

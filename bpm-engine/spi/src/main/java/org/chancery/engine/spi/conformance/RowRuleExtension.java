@@ -1,8 +1,8 @@
 package org.chancery.engine.spi.conformance;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.Optional;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.chancery.engine.api.module.EngineModule;
 
 /**

@@ -1,12 +1,11 @@
 package org.chancery.features.accounts.engine;
-import org.chancery.engine.spi.conformance.RecordedStep;
-import java.util.function.Function;
-import java.util.Map;
 
 import java.sql.Connection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.node.EngineServices;
@@ -15,6 +14,7 @@ import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
 import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RecordedStep;
 import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;

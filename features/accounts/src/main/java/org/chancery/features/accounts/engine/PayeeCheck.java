@@ -1,12 +1,13 @@
 package org.chancery.features.accounts.engine;
+
+import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.api.value.CaseValues;
-import java.util.Optional;
-import org.chancery.engine.spi.conformance.RecordedStep;
 import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.conformance.RecordedStep;
 import org.chancery.features.accounts.bank.BankCharacterSet;
 import org.chancery.features.accounts.bank.BankParty;
-import java.time.Duration;
 import org.chancery.features.registers.engine.RegisterReader;
 
 /**

@@ -1,8 +1,8 @@
 package org.chancery.features.appointments.engine;
-import java.util.Optional;
 
 import java.sql.Connection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,7 +104,9 @@ public final class AppointmentsModule
     @Override
     public Optional<String> findCaseOfItem(Connection connection, String command, String id) {
         return command.matches("appointments\\.(move|cancel|mark)")
-                ? new VisitRepository(connection).find(id).map(visit -> visit.caseNumber().orElse(""))
+                ? new VisitRepository(connection)
+                        .find(id)
+                        .map(visit -> visit.caseNumber().orElse(""))
                 : Optional.empty();
     }
 }

@@ -1,5 +1,4 @@
 package org.chancery.features.voting.engine;
-import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.model.TemplateDescriptor;
 import org.chancery.engine.api.model.TemplateDescriptor.Property;
 import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.module.ServiceTaskContext;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateProperties;

@@ -1,7 +1,7 @@
 package org.chancery.features.registers.engine;
-import java.time.Duration;
 
 import java.sql.Connection;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
