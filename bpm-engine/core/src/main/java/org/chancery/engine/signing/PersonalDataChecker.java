@@ -77,7 +77,7 @@ public record PersonalDataChecker(EngineComponents context) {
         Map<String, ParsedTransition> lastStarted = new HashMap<>();
         for (ParsedTransition event : record.transitions()) {
             String caseName = event.inherited("case");
-            if (event.type().equals("started")) {
+            if (event.type().matches("started|passed")) {
                 lastStarted.put(caseName, event);
             } else if (CHECKS.containsKey(event.type()) && event.header().has("executor") && !caseName.isEmpty()) {
                 ParsedTransition started = lastStarted.getOrDefault(caseName, event);

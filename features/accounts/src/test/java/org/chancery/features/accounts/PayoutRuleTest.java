@@ -417,7 +417,8 @@ class PayoutRuleTest {
         BookFixture.Filed honest = file();
         BookFixture.Filed diverted = file();
         register("accomplice", "6200000000000666");
-        node.ledger.setShared(true);
+        long firstShared = node.ledger.head().size();
+ node.ledger.setShared(true);
         try {
             complete(honest, TREASURER, COLLEAGUE);
 
@@ -430,7 +431,7 @@ class PayoutRuleTest {
             assertThat(LongStream.range(0, size)
                             .boxed()
                             .flatMap(leaf -> witness.check(leaf, node.ledger.record(leaf)).stream())
-                            .filter(finding -> finding.toString().contains("payee")))
+                            .filter(finding -> finding instanceof ConformanceFinding.Deviation found && found.leaf() >= firstShared))
                     .singleElement()
                     .isInstanceOfSatisfying(ConformanceFinding.Deviation.class, deviation -> {
                         assertThat(deviation.leaf()).isEqualTo(size - 1);
