@@ -1,9 +1,9 @@
 package org.chancery.distribution;
+import java.util.stream.IntStream;
+import org.chancery.ledger.raft.membership.LoopbackPorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -57,7 +57,7 @@ class FederationIT {
             "authorisation",
             "given");
 
-    private final int port = findTwoFreePorts();
+    private final int port = findFreePorts(2);
     private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
 
     @AutoClose
@@ -109,11 +109,15 @@ class FederationIT {
                     .contains(evidence.at("/exchange/response").asString());
             assertThat(evidence.path("peerReceipt").asString()).contains("civil-affairs.chancery.local/main");
         } finally {
-            List<ProcessHandle> nodes = federation.descendants().toList();
-            federation.destroy();
-            if (!federation.waitFor(1, TimeUnit.MINUTES)) {
-                nodes.forEach(ProcessHandle::destroyForcibly);
-            }
+            stop(federation);
+        }
+    }
+
+    static void stop(Process demo) throws InterruptedException {
+        List<ProcessHandle> nodes = demo.descendants().toList();
+        demo.destroy();
+        if (!demo.waitFor(1, TimeUnit.MINUTES)) {
+            nodes.forEach(ProcessHandle::destroyForcibly);
         }
     }
 
@@ -135,7 +139,7 @@ class FederationIT {
         return days.stream().mapToInt(day -> day.get("compared").asInt()).sum();
     }
 
-    private static HttpRequest.Builder request(int at, String user, String path) {
+    static HttpRequest.Builder request(int at, String user, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + at + path))
                 .header(
                         "Authorization",
@@ -156,15 +160,12 @@ class FederationIT {
         return Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(1));
     }
 
-    private static int findTwoFreePorts() {
-        while (true) {
-            int first = ThreadLocalRandom.current().nextInt(17_000, 17_900);
-            try (ServerSocket one = new ServerSocket(first);
-                    ServerSocket two = new ServerSocket(first + 1)) {
-                return Math.min(one.getLocalPort(), two.getLocalPort());
-            } catch (IOException taken) {
-                // try another pair
-            }
-        }
+    /** Returns the first of this many consecutive ports. */
+    static int findFreePorts(int count) {
+        return ThreadLocalRandom.current()
+                .ints(17_000, 17_900)
+                .filter(first -> IntStream.range(first, first + count).allMatch(each -> LoopbackPorts.isFree("127.0.0.1", each)))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,4 +1,5 @@
 package org.chancery.ledger.node;
+import org.chancery.ledger.LedgerEntry;
 
 import java.util.Set;
 import java.util.SortedMap;
@@ -107,6 +108,16 @@ public final class LedgerNode implements AutoCloseable {
     /** The log's verifier key (C2SP signed-note) that receipts are checked with; also in {@code log.vkey}. */
     public String verifierKey() {
         return group.verifierKey();
+    }
+
+    /**
+     * Acts as a dishonest member of a cluster, for demonstrations: takes the lead, and proposes an entry without checking it.
+     *
+     * @throws LedgerException.Invalid if the voters have rejected it
+     * @throws LedgerException.NoQuorum if this node does not get the lead
+     */
+    public void proposeUnchecked(LedgerEntry entry) {
+        group.proposeUnchecked(entry);
     }
 
     /** Stops all voters cleanly; acknowledged entries are preserved. */

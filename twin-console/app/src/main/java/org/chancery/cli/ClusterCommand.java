@@ -60,6 +60,14 @@ final class ClusterCommand extends ServerCommand {
         this.out = terminal.out();
     }
 
+    /** Describes a cluster that another command starts. */
+    ClusterCommand(CliTerminal terminal, int nodes, Path directory, int port) {
+        this(terminal);
+        this.nodes = nodes;
+        this.directory = directory;
+        this.port = port;
+    }
+
     /** All nodes inherit this command's settings, but they must not share a database. */
     static void requireSeparateDatabases(Map<String, String> environment) {
         String kind = environment.getOrDefault("CHANCERY_DATABASE_KIND", "h2");
@@ -88,15 +96,7 @@ final class ClusterCommand extends ServerCommand {
                     "A cluster has 3, 4, 5 or 7 nodes: six tolerate no more failures or liars than five.");
         }
         directory = directory.toAbsolutePath();
-        requireSeparateDatabases(System.getenv());
-        requireSeparateBrokerPorts(System.getenv());
-        for (int i = 0; i <= nodes; i++) {
-            StartupDiagnostics.PortCheck.check(String.valueOf(port + i), "127.0.0.1");
-        }
-        if (!Files.exists(nodeDirectory(1))) {
-            bootstrap();
-        }
-        requireCompleteCluster();
+        prepare();
         List<String> runOptions = withCity()
                 ? List.of("--profile", profile(nodeDirectory(1)), "--city")
                 : List.of("--profile", profile(nodeDirectory(1)));
@@ -120,6 +120,19 @@ final class ClusterCommand extends ServerCommand {
         return ExitCodes.OK;
     }
 
+    /** Creates the nodes' directories, unless they exist, and checks that the nodes can start. */
+    void prepare() throws IOException {
+        requireSeparateDatabases(System.getenv());
+        requireSeparateBrokerPorts(System.getenv());
+        for (int i = 0; i <= nodes; i++) {
+            StartupDiagnostics.PortCheck.check(String.valueOf(port + i), "127.0.0.1");
+        }
+        if (!Files.exists(nodeDirectory(1))) {
+            bootstrap();
+        }
+        requireCompleteCluster();
+        }
+
     private void requireCompleteCluster() {
         boolean complete = IntStream.rangeClosed(1, nodes).allMatch(i -> ClusterSetup.isNode(nodeDirectory(i)));
         if (!complete || Files.exists(nodeDirectory(nodes + 1))) {
@@ -129,7 +142,7 @@ final class ClusterCommand extends ServerCommand {
         }
     }
 
-    private Path nodeDirectory(int number) {
+    Path nodeDirectory(int number) {
         return directory.resolve("node-" + number);
     }
 

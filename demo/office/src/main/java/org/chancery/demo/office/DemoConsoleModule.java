@@ -2,7 +2,6 @@ package org.chancery.demo.office;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
 import com.vaadin.flow.server.VaadinRequest;
@@ -19,13 +18,14 @@ import org.springframework.core.annotation.Order;
 
 /** Adds the persona switch, the clock, and the progress of the example cases, to the header, and shows the tour. */
 @Order(0) // its controls come before those of the features
-record DemoConsoleModule(Engine engine, DemoProgress progress, Optional<DemoHistory> history, UiChangeBroadcaster live)
+record DemoConsoleModule(Engine engine, DemoProgress progress, Optional<DemoHistory> history, Optional<DemoConsortium> consortium, UiChangeBroadcaster live)
         implements ConsoleModule {
 
     @Override
     public List<Component> headerItems(Actor user) {
         List<Component> items = new ArrayList<>(List.of(personaSwitch()));
         history.map(DemoClockControl::new).ifPresent(items::add);
+ consortium.filter(_ -> engine.ledger().memberScope().isShared()).map(DemoLieControl::new).ifPresent(items::add);
         if (progress.percent() < 100) {
             items.add(progressChip());
         }
@@ -61,11 +61,11 @@ record DemoConsoleModule(Engine engine, DemoProgress progress, Optional<DemoHist
         Element details = new Element("details").appendChild(summary);
         details.addEventListener("toggle", opened -> {
             if (details.getChildCount() == 1) {
-                Component services =
-                        new NativeDetails(control.getTranslation("demo.services"), new DemoServiceList(engine));
-                details.appendChild(
-                        Widgets.box("persona-panel", services, DemoPersonaForm.list(control, DemoAccounts.ALL))
-                                .getElement());
+                Div panel = Widgets.box(
+                        "persona-panel",
+                        DemoLoginPanel.servicesOrMembers(control, engine),
+                        DemoPersonaForm.list(control, DemoLoginPanel.ownUsers(engine)));
+                details.appendChild(panel.getElement());
             }
         });
         control.getElement().appendChild(details);

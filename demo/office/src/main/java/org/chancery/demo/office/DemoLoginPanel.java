@@ -1,4 +1,11 @@
 package org.chancery.demo.office;
+import org.chancery.ledger.MemberScope;
+import org.chancery.console.shell.Widgets;
+import java.util.Optional;
+import org.chancery.ledger.MemberRoster;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
 
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.H2;
@@ -21,6 +28,10 @@ final class DemoLoginPanel extends Section {
         addClassName("demo");
         Paragraph instructions = new Paragraph(getTranslation("login.demo.text") + " ");
         instructions.add(new Code(DemoAccounts.PASSWORD));
+        if (engine.ledger().memberScope().isShared()) {
+            add(new H2(getTranslation("login.demo.title")), servicesOrMembers(this, engine), DemoPersonaForm.list(this, ownUsers(engine)), instructions);
+            return;
+        }
         DemoPersonaForm tour = DemoPersonaForm.single("founder", getTranslation("tour.start"));
         tour.setId("start-tour");
         tour.getElement()
@@ -35,8 +46,26 @@ final class DemoLoginPanel extends Section {
                 new H2(getTranslation("login.demo.title")),
                 tour,
                 DemoPersonaForm.list(this, main.get(true)),
-                new NativeDetails(getTranslation("demo.services"), new DemoServiceList(engine)),
+                servicesOrMembers(this, engine),
                 others,
                 instructions);
+    }
+
+    static List<DemoAccounts.DemoUser> ownUsers(Engine engine) {
+        MemberScope scope = engine.ledger().memberScope();
+        return DemoAccounts.ALL.stream()
+                .filter(user -> scope.ownsDepartment(user.organisation()))
+                .toList();
+    }
+
+    /** The things to try need users of several organisations, so a shared ledger links to those instead. */
+    static Component servicesOrMembers(Component view, Engine engine) {
+        Optional<MemberRoster> roster = engine.ledger().memberScope().shared();
+        if (roster.isEmpty()) {
+            return new NativeDetails(view.getTranslation("demo.services"), new DemoServiceList(engine));
+        }
+        Div links = Widgets.box("links");
+        roster.get().members().forEach(member -> links.add(new Anchor("http://" + member.host() + "/", member.name())));
+        return new Div(new Paragraph(view.getTranslation("demo.members")), links);
     }
 }

@@ -1,4 +1,8 @@
 package org.chancery.ledger.raft.group;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.raft.consensus.RaftVoter;
+import java.io.IOException;
+import org.apache.ratis.protocol.RaftPeerId;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -222,6 +226,25 @@ public final class LocalVoterGroup implements AutoCloseable {
         return ledgers.get(first().id()).bestEffortReceipt(index);
     }
 
+    /** See {@link org.chancery.ledger.node.LedgerNode#proposeUnchecked}. */
+    public void proposeUnchecked(LedgerEntry entry) {
+        RaftVoter voter = first().requireRunning().voter();
+        MainLedger ledger = ledgers.get(voter.id());
+        RaftPeerId leader = voter.ledger().getInfo().getLeaderId();
+        try {
+            if (leader != null && ledger.writableTerm().isEmpty()) {
+                voter.connections()
+                        .transferLeadership(
+                                voter.membership().ledgerGroup(), leader, RaftPeerId.valueOf(voter.id()), STOP_TIMEOUT);
+            }
+        } catch (IOException refused) {
+            throw new LedgerException.NoQuorum("the others do not let this node lead");
+        }
+        await(() -> ledger.writableTerm().isPresent());
+        ledger.appendUnchecked(
+                entry, ledger.writableTerm().orElseThrow(() -> new LedgerException.NoQuorum("another node leads")));
+    }
+
     private LogStore store(String origin) {
         return origin.equals(config.origin())
                 ? first().requireRunning().main().store()
@@ -412,6 +435,10 @@ public final class LocalVoterGroup implements AutoCloseable {
         BooleanSupplier ready = topology.isStandalone()
                 ? () -> ledger().writableTerm().isPresent() && ledger().status().subjectKeyQuorum()
                 : () -> ledger().status().quorum();
+        await(ready);
+    }
+
+    private static void await(BooleanSupplier ready) {
         long deadline = System.nanoTime() + READY_TIMEOUT.toNanos();
         while (!ready.getAsBoolean() && System.nanoTime() < deadline) {
             try {

@@ -142,7 +142,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         ledger.consortium()
                 .ifPresent(consortium -> consortium
                         .roster()
-                        .ifPresent(roster -> status.add(new ConsortiumPanel(consortium, roster, time, showsDetails))));
+                        .ifPresent(roster -> status.add(new ConsortiumPanel(consortium, roster, this::serviceTitle, time, showsDetails))));
         status.add(
                 new H2(t("ledger.voters")),
                 voterTable(ledgerStatus),
@@ -260,5 +260,13 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         code.setTitle(hex);
         code.addClassName("hash");
         return code;
+    }
+
+    private String serviceTitle(String key) {
+        return engine.models().services().stream()
+                .filter(service -> service.key().equals(key))
+                .findFirst()
+                .map(service -> ModelTextCache.localize(service.titles(), getLocale()))
+                .orElse(key);
     }
 }
