@@ -1,37 +1,38 @@
 package org.chancery.distribution;
-import org.chancery.testkit.Suite;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import java.time.Duration;
-import java.net.http.HttpResponse;
-import org.chancery.console.RegistrationCaseFixture;
-import java.nio.file.Files;
-import com.microsoft.playwright.Locator;
-import org.chancery.cli.ChanceryCommand;
-import org.chancery.engine.api.json.JsonCodec;
-import org.chancery.console.account.DemoCredentials;
-import java.util.Map;
-import java.net.http.HttpClient;
-import com.microsoft.playwright.Page;
-import org.chancery.console.ScreenChecker;
-import java.util.TreeMap;
-import java.util.List;
-import org.chancery.console.SharedChromium;
-import com.microsoft.playwright.options.AriaRole;
-import java.net.http.HttpRequest;
-import org.junit.jupiter.api.Test;
-import org.chancery.testkit.Requires;
-import org.chancery.testkit.TestJvm;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.io.TempDir;
-import org.chancery.testkit.Tool;
-import java.nio.file.Path;
-import org.awaitility.core.ThrowingRunnable;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.chancery.cli.ChanceryCommand;
+import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.console.ScreenChecker;
+import org.chancery.console.SharedChromium;
+import org.chancery.console.account.DemoCredentials;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestJvm;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Runs {@code demo consortium} as a user would: four organisations register a company, although one of them lies. */
@@ -67,8 +68,10 @@ class ConsortiumDemoIT {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            await(Duration.ofMinutes(8), () -> assertThat(Files.readString(output))
-                    .contains("Four organisations are ready", "A new roster is in force from"));
+            await(
+                    Duration.ofMinutes(8),
+                    () -> assertThat(Files.readString(output))
+                            .contains("Four organisations are ready", "A new roster is in force from"));
             await(Duration.ofMinutes(2), this::apply);
             complete("market", "registrar", Map.of("registrarDecision", "grant"));
             assertThat(send("tax", "registrar", "task", Optional.empty()).statusCode())
@@ -79,9 +82,15 @@ class ConsortiumDemoIT {
             RegistrationCaseFixture.APPROVALS.forEach(
                     (clerk, values) -> complete(MEMBER_BY_CLERK.get(clerk), clerk, values));
 
-            await(Duration.ofMinutes(2), () -> assertThat(call("city-hall", "auditor", "history/process-instance?processDefinitionKey=est", Optional.empty())
-                            .findValuesAsString("state"))
-                    .containsExactly("COMPLETED"));
+            await(
+                    Duration.ofMinutes(2),
+                    () -> assertThat(call(
+                                            "city-hall",
+                                            "auditor",
+                                            "history/process-instance?processDefinitionKey=est",
+                                            Optional.empty())
+                                    .findValuesAsString("state"))
+                            .containsExactly("COMPLETED"));
             checkLedgerPage();
             assertThat(Files.readString(output).lines().filter(line -> line.contains(" ERROR ")))
                     .isNotEmpty()
@@ -164,7 +173,8 @@ class ConsortiumDemoIT {
                     .header("Chancery-Second-Factor", DemoCredentials.SECOND_FACTOR)
                     .POST(HttpRequest.BodyPublishers.ofString(JsonCodec.write(Map.of("variables", variables))));
         });
-        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .join();
     }
 
     private static void await(Duration timeout, ThrowingRunnable assertion) {

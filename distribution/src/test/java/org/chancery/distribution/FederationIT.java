@@ -1,6 +1,4 @@
 package org.chancery.distribution;
-import java.util.stream.IntStream;
-import org.chancery.ledger.raft.membership.LoopbackPorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -27,6 +26,7 @@ import org.chancery.cli.ChanceryCommand;
 import org.chancery.console.account.DemoCredentials;
 import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.ledger.raft.membership.LoopbackPorts;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestJvm;
 import org.junit.jupiter.api.AutoClose;
@@ -164,7 +164,8 @@ class FederationIT {
     static int findFreePorts(int count) {
         return ThreadLocalRandom.current()
                 .ints(17_000, 17_900)
-                .filter(first -> IntStream.range(first, first + count).allMatch(each -> LoopbackPorts.isFree("127.0.0.1", each)))
+                .filter(first ->
+                        IntStream.range(first, first + count).allMatch(each -> LoopbackPorts.isFree("127.0.0.1", each)))
                 .findFirst()
                 .orElseThrow();
     }

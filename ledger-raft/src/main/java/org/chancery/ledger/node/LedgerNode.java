@@ -1,9 +1,9 @@
 package org.chancery.ledger.node;
-import org.chancery.ledger.LedgerEntry;
 
 import java.util.Set;
 import java.util.SortedMap;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;

@@ -91,7 +91,8 @@ public final class ChanceryCommand {
                 .addSubcommand(new CommandLine(new MigrateCommand.Parent()).addSubcommand(new MigrateCommand(terminal)))
                 .addSubcommand(new CommandLine(new FederationCommand.Parent())
                         .addSubcommand(new OfficeDemoCommand(terminal))
-                        .addSubcommand(new ConsortiumDemoCommand(terminal)).addSubcommand(new FederationCommand(terminal)));
+                        .addSubcommand(new ConsortiumDemoCommand(terminal))
+                        .addSubcommand(new FederationCommand(terminal)));
         for (CommandExtension feature : ServiceLoader.load(CommandExtension.class)) {
             feature.parent().map(cli.getSubcommands()::get).orElse(cli).addSubcommand(feature.createCommand(terminal));
         }

@@ -131,7 +131,7 @@ final class ClusterCommand extends ServerCommand {
             bootstrap();
         }
         requireCompleteCluster();
-        }
+    }
 
     private void requireCompleteCluster() {
         boolean complete = IntStream.rangeClosed(1, nodes).allMatch(i -> ClusterSetup.isNode(nodeDirectory(i)));

@@ -1,14 +1,14 @@
 package org.chancery.cli;
-import java.nio.file.Files;
-import java.util.List;
+
 import java.io.IOException;
 import java.io.PrintStream;
-import org.chancery.terminal.CliTerminal;
-import java.util.ArrayList;
-import org.chancery.terminal.ExitCodes;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.chancery.terminal.CliTerminal;
 import org.chancery.terminal.CommandFailedException;
-
+import org.chancery.terminal.ExitCodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -77,9 +77,11 @@ final class ConsortiumDemoCommand extends ServerCommand {
         processes.forEach(NodeProcess::start);
         processes.forEach(NodeProcess::awaitReady);
         PrintStream out = terminal.out();
-        out.printf("%nFour organisations are ready. On the first start, wait until the log says 'A new roster is in force'.%n%n");
+        out.printf(
+                "%nFour organisations are ready. On the first start, wait until the log says 'A new roster is in force'.%n%n");
         OFFICES.forEach(office -> out.printf("  %-18s http://%s/%n", office.english(), host(office)));
-        out.printf("%nRegister a company at City Hall, and decide at the others. 'Lie' in the header makes one dishonest.%nStop with Ctrl-C.%n");
+        out.printf(
+                "%nRegister a company at City Hall, and decide at the others. 'Lie' in the header makes one dishonest.%nStop with Ctrl-C.%n");
         out.flush();
         return ExitCodes.OK;
     }

@@ -18,14 +18,22 @@ import org.springframework.core.annotation.Order;
 
 /** Adds the persona switch, the clock, and the progress of the example cases, to the header, and shows the tour. */
 @Order(0) // its controls come before those of the features
-record DemoConsoleModule(Engine engine, DemoProgress progress, Optional<DemoHistory> history, Optional<DemoConsortium> consortium, UiChangeBroadcaster live)
+record DemoConsoleModule(
+        Engine engine,
+        DemoProgress progress,
+        Optional<DemoHistory> history,
+        Optional<DemoConsortium> consortium,
+        UiChangeBroadcaster live)
         implements ConsoleModule {
 
     @Override
     public List<Component> headerItems(Actor user) {
         List<Component> items = new ArrayList<>(List.of(personaSwitch()));
         history.map(DemoClockControl::new).ifPresent(items::add);
- consortium.filter(_ -> engine.ledger().memberScope().isShared()).map(DemoLieControl::new).ifPresent(items::add);
+        consortium
+                .filter(_ -> engine.ledger().memberScope().isShared())
+                .map(DemoLieControl::new)
+                .ifPresent(items::add);
         if (progress.percent() < 100) {
             items.add(progressChip());
         }

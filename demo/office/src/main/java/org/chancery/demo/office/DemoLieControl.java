@@ -1,13 +1,14 @@
 package org.chancery.demo.office;
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.FeedbackArea;
-import org.chancery.ledger.LedgerException;
-import com.vaadin.flow.component.html.NativeDetails;
+
 import com.vaadin.flow.component.html.Anchor;
-import org.chancery.console.shell.MessageBanner;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
+import org.chancery.console.shell.FeedbackArea;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
+import org.chancery.ledger.LedgerException;
 
 /** Lets anyone make this node's organisation lie to the others, and says what came of it. */
 final class DemoLieControl extends Div {
@@ -36,7 +37,8 @@ final class DemoLieControl extends Div {
                             getTranslation("demo.lie.rejected"),
                             getTranslation("ledger.rule." + violation.rule()),
                             new Anchor("ledger", getTranslation("ledger.rejected"))))
-                    .orElseGet(() -> MessageBanner.note(getTranslation("demo.lie.failed"), getTranslation("demo.lie.early"))));
+                    .orElseGet(() ->
+                            MessageBanner.note(getTranslation("demo.lie.failed"), getTranslation("demo.lie.early"))));
         } catch (LedgerException excluded) {
             feedback.show(MessageBanner.note(getTranslation("demo.lie.failed"), getTranslation("demo.lie.excluded")));
         }

@@ -1,22 +1,22 @@
 package org.chancery.demo.office;
-import org.chancery.ledger.MemberScope;
-import org.chancery.console.shell.Widgets;
-import java.util.Optional;
-import org.chancery.ledger.MemberRoster;
-import com.vaadin.flow.component.html.Anchor;
-import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.html.Div;
 
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.MemberScope;
 
 /** Lists the demo users on the login page, and starts the tour. */
 final class DemoLoginPanel extends Section {
@@ -29,7 +29,11 @@ final class DemoLoginPanel extends Section {
         Paragraph instructions = new Paragraph(getTranslation("login.demo.text") + " ");
         instructions.add(new Code(DemoAccounts.PASSWORD));
         if (engine.ledger().memberScope().isShared()) {
-            add(new H2(getTranslation("login.demo.title")), servicesOrMembers(this, engine), DemoPersonaForm.list(this, ownUsers(engine)), instructions);
+            add(
+                    new H2(getTranslation("login.demo.title")),
+                    servicesOrMembers(this, engine),
+                    DemoPersonaForm.list(this, ownUsers(engine)),
+                    instructions);
             return;
         }
         DemoPersonaForm tour = DemoPersonaForm.single("founder", getTranslation("tour.start"));

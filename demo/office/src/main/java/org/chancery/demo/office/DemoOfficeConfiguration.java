@@ -22,7 +22,7 @@ import org.springframework.security.crypto.password.PasswordEncoder;
     DemoProgress.class,
     DemoClockConfiguration.class,
     DemoCaseGenerator.class,
- DemoConsortium.class,
+    DemoConsortium.class,
     DemoExampleProvider.class,
     DemoOutboxConfiguration.class
 })

@@ -418,7 +418,7 @@ class PayoutRuleTest {
         BookFixture.Filed diverted = file();
         register("accomplice", "6200000000000666");
         long firstShared = node.ledger.head().size();
- node.ledger.setShared(true);
+        node.ledger.setShared(true);
         try {
             complete(honest, TREASURER, COLLEAGUE);
 
@@ -431,7 +431,8 @@ class PayoutRuleTest {
             assertThat(LongStream.range(0, size)
                             .boxed()
                             .flatMap(leaf -> witness.check(leaf, node.ledger.record(leaf)).stream())
-                            .filter(finding -> finding instanceof ConformanceFinding.Deviation found && found.leaf() >= firstShared))
+                            .filter(finding -> finding instanceof ConformanceFinding.Deviation found
+                                    && found.leaf() >= firstShared))
                     .singleElement()
                     .isInstanceOfSatisfying(ConformanceFinding.Deviation.class, deviation -> {
                         assertThat(deviation.leaf()).isEqualTo(size - 1);

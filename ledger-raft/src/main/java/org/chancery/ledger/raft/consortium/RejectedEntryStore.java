@@ -71,7 +71,7 @@ final class RejectedEntryStore {
         leader.ifPresent(voter -> evidence.setProperty("leader", voter));
         evidence.setProperty("rule", violation.rule().name());
         evidence.setProperty("detail", violation.detail());
- violation.executor().ifPresent(member -> evidence.setProperty("executor", member));
+        violation.executor().ifPresent(member -> evidence.setProperty("executor", member));
         evidence.setProperty("index", Long.toString(leaf.index()));
         evidence.setProperty("public", Base64.getEncoder().encodeToString(leaf.publicPart()));
         evidence.setProperty("private", Base64.getEncoder().encodeToString(leaf.privatePart()));
@@ -128,7 +128,8 @@ final class RejectedEntryStore {
                     Optional.ofNullable(evidence.getProperty("leader")),
                     new Violation(
                             Violation.Rule.valueOf(evidence.getProperty("rule", "")),
-                            evidence.getProperty("detail", ""), Optional.ofNullable(evidence.getProperty("executor"))),
+                            evidence.getProperty("detail", ""),
+                            Optional.ofNullable(evidence.getProperty("executor"))),
                     file));
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
             LOG.error("The evidence in {} cannot be read, so it excludes no leader: {}", file, e.toString());

@@ -1,19 +1,19 @@
 package org.chancery.console.ledger;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import java.text.Collator;
-import com.vaadin.flow.component.html.NativeDetails;
-import com.vaadin.flow.component.Component;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import java.text.Collator;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.Widgets;
@@ -24,16 +24,21 @@ import org.chancery.ledger.RejectedEntry;
 /** Shows the organisations that share the ledger, and the invalid records that this node has rejected. */
 class ConsortiumPanel extends Div {
 
- private static final int MAX_LISTED = 5;
+    private static final int MAX_LISTED = 5;
 
     /** @param showsDetails whether the user may read why a record is invalid, which can name steps and facts of a case */
-    ConsortiumPanel(Consortium consortium, MemberRoster roster, UnaryOperator<String> serviceTitles, DateTimeFormats time, boolean showsDetails) {
- Set<String> excluded = consortium.excludedLeaders();
+    ConsortiumPanel(
+            Consortium consortium,
+            MemberRoster roster,
+            UnaryOperator<String> serviceTitles,
+            DateTimeFormats time,
+            boolean showsDetails) {
+        Set<String> excluded = consortium.excludedLeaders();
         DataTable members = DataTable.translated(
                 "ledger.members",
                 "ledger.member",
                 "ledger.member.departments",
-"ledger.member.services",
+                "ledger.member.services",
                 "ledger.member.host",
                 "ledger.voter",
                 "ledger.member.state");
@@ -43,8 +48,9 @@ class ConsortiumPanel extends Div {
             members.addRow(
                     new Span(member.name()),
                     listing(member.departments().stream().map(code -> Widgets.departmentName(this, code))),
-                    member.equals(roster.portal()) ? new Span(getTranslation("ledger.member.services.rest"))
-                        : listing(member.services().stream().map(serviceTitles)),
+                    member.equals(roster.portal())
+                            ? new Span(getTranslation("ledger.member.services.rest"))
+                            : listing(member.services().stream().map(serviceTitles)),
                     new Code(member.host()),
                     new Code(String.join(", ", new TreeSet<>(member.nodeKeys().keySet()))),
                     new Span(getTranslation(isExcluded ? "ledger.member.excluded" : "ledger.member.active")));
@@ -65,8 +71,11 @@ class ConsortiumPanel extends Div {
     /** Folds a long list away. */
     private Component listing(Stream<String> names) {
         List<String> sorted = names.sorted(Collator.getInstance(getLocale())).toList();
-        Span all = new Span(sorted.isEmpty() ? "—" : String.join(getLocale().getLanguage().equals("zh") ? "、" : ", ", sorted));
-        return sorted.size() <= MAX_LISTED ? all : new NativeDetails(getTranslation("ledger.member.many", sorted.size()), all);
+        Span all = new Span(
+                sorted.isEmpty() ? "—" : String.join(getLocale().getLanguage().equals("zh") ? "、" : ", ", sorted));
+        return sorted.size() <= MAX_LISTED
+                ? all
+                : new NativeDetails(getTranslation("ledger.member.many", sorted.size()), all);
     }
 
     private DataTable rejectedTable(
@@ -87,7 +96,9 @@ class ConsortiumPanel extends Div {
                             .map(voter -> roster.findByNode(voter)
                                     .map(MemberRoster.Member::name)
                                     .orElse(voter))
-                            .orElseGet(() -> entry.violation().executor().orElseGet(() -> getTranslation("ledger.rejected.unknown")))),
+                            .orElseGet(() -> entry.violation()
+                                    .executor()
+                                    .orElseGet(() -> getTranslation("ledger.rejected.unknown")))),
                     reason);
         }
         return rows;

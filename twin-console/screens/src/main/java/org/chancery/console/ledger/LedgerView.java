@@ -142,7 +142,8 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         ledger.consortium()
                 .ifPresent(consortium -> consortium
                         .roster()
-                        .ifPresent(roster -> status.add(new ConsortiumPanel(consortium, roster, this::serviceTitle, time, showsDetails))));
+                        .ifPresent(roster -> status.add(
+                                new ConsortiumPanel(consortium, roster, this::serviceTitle, time, showsDetails))));
         status.add(
                 new H2(t("ledger.voters")),
                 voterTable(ledgerStatus),
