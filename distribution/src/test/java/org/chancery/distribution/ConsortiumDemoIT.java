@@ -24,6 +24,7 @@ import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.ScreenChecker;
 import org.chancery.console.SharedChromium;
 import org.chancery.console.account.DemoCredentials;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -111,7 +112,11 @@ class ConsortiumDemoIT {
 
     private void complete(String member, String clerk, Map<String, Object> values) {
         await(Duration.ofMinutes(1), () -> {
-            JsonNode tasks = call(member, clerk, "task", Optional.empty());
+            JsonNode tasks = call(
+                    "city-hall",
+                    "auditor",
+                    "task?candidateGroup=" + DemoAccounts.user(clerk).organisation(),
+                    Optional.empty());
             assertThat(tasks).isNotEmpty();
             call(member, clerk, "task/" + tasks.at("/0/id").asString() + "/complete", Optional.of(values));
         });
