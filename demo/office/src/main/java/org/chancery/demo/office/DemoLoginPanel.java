@@ -68,7 +68,7 @@ final class DemoLoginPanel extends Section {
         if (roster.isEmpty()) {
             return new NativeDetails(view.getTranslation("demo.services"), new DemoServiceList(engine));
         }
-        Div links = Widgets.box("links");
+        Paragraph links = Widgets.styled(new Paragraph(), "links");
         roster.get().members().forEach(member -> links.add(new Anchor("http://" + member.host() + "/", member.name())));
         return new Div(new Paragraph(view.getTranslation("demo.members")), links);
     }

@@ -1,7 +1,6 @@
 package org.chancery.console.ledger;
 
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeDetails;
@@ -39,20 +38,18 @@ class ConsortiumPanel extends Div {
                 "ledger.member",
                 "ledger.member.departments",
                 "ledger.member.services",
-                "ledger.member.host",
-                "ledger.voter",
+                
                 "ledger.member.state");
         for (MemberRoster.Member member : roster.members()) {
             boolean isExcluded =
                     !Collections.disjoint(excluded, member.nodeKeys().keySet());
             members.addRow(
-                    new Span(member.name()),
+                    new Div(new Div(member.name()), new Div(Widgets.muted(member.host() + " · " + String.join(", ", new TreeSet<>(member.nodeKeys().keySet()))))),
                     listing(member.departments().stream().map(code -> Widgets.departmentName(this, code))),
                     member.equals(roster.portal())
                             ? new Span(getTranslation("ledger.member.services.rest"))
                             : listing(member.services().stream().map(serviceTitles)),
-                    new Code(member.host()),
-                    new Code(String.join(", ", new TreeSet<>(member.nodeKeys().keySet()))),
+                    
                     new Span(getTranslation(isExcluded ? "ledger.member.excluded" : "ledger.member.active")));
         }
         add(
