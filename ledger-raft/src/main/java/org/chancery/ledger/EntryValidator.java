@@ -49,7 +49,7 @@ public interface EntryValidator extends AutoCloseable {
      */
     Optional<Violation> precheck(Leaf candidate);
 
-    /** Returns whether the records so far allow the erasure of a subject key. The answer never changes back to false. */
+    /** Returns whether the records so far allow the erasure of a subject key. */
     boolean isErasable(String subjectId);
 
     /** Stores the state. All its leaves are durable. */

@@ -32,7 +32,7 @@ class DisclosureArchitectureTest {
             CaseOpener ContactRepository DataSubjectResolver DefaultApplicationDraftService EntryFactory EntryRequests
             AnswerCorrector LetterReader HolderIndex DocumentChecklistReader ExpressionScope OriginalAnswers
             InboxPreferenceStore MoneyStepExecutor PersonalDataBlindIndex PersonalFieldCipher PersonalFieldRepository
-            PersonalValueSession PresentationRepository PublicReasonValidator Reconciler RegisterReader
+            PayeeCheck PersonalValueSession PresentationRepository PublicReasonValidator Reconciler RegisterReader
             RowPlanner ScenarioCase ExecutionTaskContext SubjectResolver
             TaskDraftStore EngineTransaction OperatonRuntime PersonalValue""";
 

@@ -88,7 +88,7 @@ import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.consensus.EntryProposal;
 import org.chancery.ledger.raft.consensus.LedgerAppender;
 import org.chancery.ledger.raft.consensus.RaftVoter;
-import org.chancery.ledger.raft.consortium.ForkRecovery;
+import org.chancery.ledger.raft.group.ForkRecovery;
 import org.chancery.ledger.raft.consortium.RosterFile;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.chancery.OfflineNode;
 import org.chancery.ledger.MemberRoster;
-import org.chancery.ledger.raft.consortium.ForkRecovery;
+import org.chancery.ledger.raft.group.ForkRecovery;
 import org.chancery.ledger.raft.consortium.RosterFile;
 import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
 import org.chancery.ledger.verify.SignedRoster;

@@ -21,6 +21,9 @@ public final class CommitConformance {
     /** After each of these, the rest of the case could not be checked. Other unchecked steps are accepted. */
     private static final Set<String> ENDS_CHECKING = Set.of("unreadable", "model-missing", "judge-failed");
 
+    /** A member knows every variable that a money step reads, so this means that the step has run without one. */
+    private static final String MISSING_AMOUNT = "book-withheld";
+
     private final LedgerConformance conformance;
     private final CheckerFindingFormatter formatter = new CheckerFindingFormatter(Locale.ENGLISH);
 
@@ -77,7 +80,7 @@ public final class CommitConformance {
     private static boolean isObjection(CheckerFinding finding) {
         return switch (finding.kind()) {
             case DEVIATION -> !InterventionChecker.isIntervention(finding);
-            case NOT_JUDGED -> ENDS_CHECKING.contains(finding.code());
+            case NOT_JUDGED -> ENDS_CHECKING.contains(finding.code()) || finding.code().equals(MISSING_AMOUNT);
             case PREMISE, OMISSION, PROPOSED, RECORDED -> false;
         };
     }

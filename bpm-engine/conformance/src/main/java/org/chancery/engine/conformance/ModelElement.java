@@ -1,4 +1,5 @@
 package org.chancery.engine.conformance;
+import java.util.Map;
 
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +20,10 @@ public record ModelElement(
         String form,
         String loopVariable,
         Set<String> suppliedNames) {
+    /** The properties that name what a step pays or writes, and so never what it sets. */
+    private static final String INPUT_PROPERTIES =
+            "amount|settledAmount|currency|account|(from|to)Account|payee.*|entryKey|(entry|personal)Values";
+
     static ModelElement of(ProcessModel model, ProcessNode node) {
         Set<String> groups = node.assignment().groups();
         return new ModelElement(
@@ -30,9 +35,11 @@ public record ModelElement(
                         .map(ProcessNode.MultiInstance::elementVariable)
                         .orElse(""),
                 Stream.concat(
-                                model.sources().supplied().stream(),
+                                Stream.concat(model.sources().supplied().stream(), Stream.of(node.decisionCall().result())),
                                 node.handlerCall().stream()
-                                        .flatMap(call -> call.properties().values().stream())
+                                        .flatMap(call -> call.properties().entrySet().stream())
+                                        .filter(property -> !property.getKey().matches(INPUT_PROPERTIES))
+                                        .map(Map.Entry::getValue)
                                         .flatMap(value -> Stream.of(value.split("[^\\w]+"))))
                         .collect(Collectors.toSet()));
     }

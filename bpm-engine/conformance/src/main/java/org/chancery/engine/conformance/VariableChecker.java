@@ -72,10 +72,22 @@ final class VariableChecker {
             inputs.stream()
                     .filter(input -> input.element().equals(activity.node.id()))
                     .forEach(this::applyNow);
+            inputs.removeIf(input -> input.element().equals(activity.node.id()));
             reportMissing(step);
             expect(activity, RESULT);
         }
-        inputs.clear(); // any others belong to an activity that an event interrupted before it started
+        dropInputs();
+    }
+
+    /** Only a conditional event can interrupt an activity between its input parameters and its start. */
+    private void dropInputs() {
+        boolean interruptible = lastStarted.stream()
+                .flatMap(activity -> activity.scope.model.nodes().values().stream())
+                .anyMatch(node -> node.isTriggeredBy(ProcessNode.Trigger.CONDITION));
+        if (!inputs.isEmpty() && !interruptible && recordState.interventions.isEmpty()) {
+            recordState.unexplained.add("the input parameters of " + inputs.getFirst().element());
+        }
+        inputs.clear();
     }
 
     void onActivityEnded(ReplayedActivity activity) {
@@ -221,7 +233,10 @@ final class VariableChecker {
         Optional<ReplayedActivity> task =
                 state.activity(step.instance()).or(() -> lastStarted); // a passed one has no tag
         Optional<ReplayScope> scope = named.or(() -> task.map(found -> found.scope));
-        if (scope.isEmpty() || !step.text("mapping").isEmpty() && recordState.interventions.isEmpty()) {
+        boolean replacesResult = lastStarted
+                .filter(started -> values.containsKey(started.node.decisionCall().result()))
+                .isPresent();
+        if (scope.isEmpty() || (replacesResult || !step.text("mapping").isEmpty()) && recordState.interventions.isEmpty()) {
             recordState.unexplained.add("the variables " + values.keySet());
         }
         if (scope.isEmpty()) {
@@ -272,6 +287,7 @@ final class VariableChecker {
     }
 
     void endOfRecord(RecordStep last) {
+        dropInputs();
         reportMissing(last);
         if (!formSubmitted) {
             unlessFormSubmitted.forEach(findings::add);

@@ -174,7 +174,7 @@ final class AccountRepository {
         return findIndexed(connection, alias).filter(this::isOwn).findFirst().or(() -> {
             updateIndex(connection);
             return findIndexed(connection, alias)
-                    .filter(account -> isOwn(account) || account.access().isCitizen())
+                    .filter(account -> isOwn(account) || account.access().isCitizen() && isVouchedFor(account))
                     .min(Comparator.comparing(account -> !isOwn(account)));
         });
     }
@@ -338,7 +338,15 @@ final class AccountRepository {
                 .map(stored -> stored.account()
                         .with(readCredentials(stored))
                         .with(decrypt(row.personId(), stored.profile(), Profile.class)
+                                .map(profile -> isVouchedFor(stored.account()) ? profile : profile.lowered())
                                 .orElse(NO_PROFILE)));
+    }
+
+    /** Only the portal verifies identities for other organisations. Any other could give its user a citizen's number. */
+    private boolean isVouchedFor(UserAccount account) {
+        return isOwn(account)
+                || memberScope().shared().stream()
+                        .allMatch(roster -> roster.ownerOfDepartment(account.access().organisation()).equals(roster.portal()));
     }
 
     private <T> Optional<T> decrypt(String keyId, byte[] ciphertext, Class<T> type) {

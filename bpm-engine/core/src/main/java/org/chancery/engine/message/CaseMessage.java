@@ -106,6 +106,7 @@ record CaseMessage(
                             fields,
                             sent.members().has(OPENS));
                 })
+                .filter(message -> envelope.sender().equals(message.fields.get(SENDER)))
                 .filter(message -> envelope.shard()
                         .equals(
                                 message.opens

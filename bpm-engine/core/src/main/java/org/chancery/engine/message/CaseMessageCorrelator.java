@@ -1,4 +1,5 @@
 package org.chancery.engine.message;
+import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.time.InstantSource;
@@ -57,7 +58,7 @@ final class CaseMessageCorrelator {
     }
 
     private boolean correlate(Connection connection, ShardReplica from, CaseMessage message, UUID record) {
-        Optional<CaseEntity> file = new CaseRepository(connection).findByNumber(message.recipient());
+        Optional<CaseEntity> file = new CaseRepository(connection).findByNumber(message.recipient()).filter(_ -> isDeclaredBySender(connection, message));
         Optional<String> rejection =
                 file.isEmpty() ? Optional.of("no-case") : file.get().endedAt().map(at -> "ended");
         Optional<EventSubscription> waiting = file.flatMap(found -> findSubscription(found, message));
@@ -74,6 +75,16 @@ final class CaseMessageCorrelator {
         CaseEventRecorder.annotate(connection, from.cite(message.leaf(), message.annotate(transition)));
         waiting.ifPresent(subscription -> deliver(message, subscription));
         return true;
+    }
+
+    /** Another organisation's case may send only the messages that its released model has. */
+    private boolean isDeclaredBySender(Connection connection, CaseMessage message) {
+        String sender = (String) message.fields().get(CaseMessage.SENDER);
+        return OwnedRows.ownsCase(connection, sender)
+                || new CaseRepository(connection)
+                        .findByNumber(sender).stream()
+                                .flatMap(file -> files.process(file.definitionId()).messaging().outgoing().values().stream())
+                                .anyMatch(declared -> declared.name().equals(message.name()));
     }
 
     /** Finds the oldest matching subscription in the case's root process or a called process. */

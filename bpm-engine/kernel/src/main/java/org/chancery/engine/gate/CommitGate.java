@@ -1,4 +1,6 @@
 package org.chancery.engine.gate;
+import java.util.Arrays;
+import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,7 +33,6 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.MemberScope;
 import org.chancery.ledger.Violation;
 import org.chancery.ledger.proof.NodeSigningKey;
-import org.operaton.bpm.engine.OptimisticLockingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -451,11 +452,17 @@ public final class CommitGate {
 
     /** Returns the error for a transaction that another organisation's has overtaken. It can be repeated at once. */
     public static EngineException.NotCurrent conflict() {
-        return new EngineException.NotCurrent(new OptimisticLockingException("another organisation has changed a row"));
+        return new EngineException.NotCurrent(EngineTransaction.conflict("another organisation has changed a row"));
     }
 
     private AppendResult commitLocally(
             Connection connection, LedgerRecordFactory.PreparedRecord prepared, AppendResult leaf) throws SQLException {
+        // Another organisation can submit a record with the same id at the same time.
+        if (ledger.memberScope().isShared()
+                && !Arrays.equals(ledger.leaf(leaf.index()).privatePart(), prepared.entry().privatePart())) {
+            rollbackQuietly(connection);
+            throw new CommitRejectedException(new EngineException.UnknownOutcome(leaf.id(), null));
+        }
         CommandIdContext.markCommitted(leaf.id());
         try {
             failpoints.onStep(Step.AFTER_QUORUM, prepared.entry());

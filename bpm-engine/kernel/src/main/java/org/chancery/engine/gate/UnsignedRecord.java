@@ -1,4 +1,9 @@
 package org.chancery.engine.gate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.api.json.JsonCodec;
+import tools.jackson.databind.JsonNode;
+import org.chancery.ledger.Sha256;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +28,16 @@ public record UnsignedRecord(UUID id, String time, String leaf, RecordOpening op
                 RecordId.format(id),
                 time,
                 MemberSignature.contentHash(leaf, opening),
-                RecordDigests.hash(rows));
+                opening.lines().isEmpty() ? RecordDigests.hash(rows) : hashWithLeaf());
+    }
+
+    /** The content's hash leaves out a confidential leaf. A leader could otherwise spoil the record, and blame its signer. */
+    private String hashWithLeaf() {
+        JsonNode members = JsonCodec.parse(leaf);
+        return Sha256.base64Url(Stream.of("kind", "published", "v")
+                        .map(name -> members.path(name) + "\n")
+                        .collect(Collectors.joining())
+                + RecordDigests.hash(rows));
     }
 
     /** Encodes the record for {@link OpenedRecord#decode}: the leaf's length (4 bytes), the leaf and the private part. */

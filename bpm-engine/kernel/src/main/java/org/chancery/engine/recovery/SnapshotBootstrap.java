@@ -193,7 +193,8 @@ public final class SnapshotBootstrap {
 
     private void fetch(LedgerStateStore state, StateSnapshotTransfer transfer, SnapshotOffer offer) {
         for (String member : offer.members()) {
-            if (isWorthLoading(state.size(), offer.size())
+            if (!ledger.memberScope().isShared() // any one organisation could have recorded the hash
+                    && isWorthLoading(state.size(), offer.size())
                     && !disputed.contains(offer.size())
                     && fetch(transfer, member, offer.size())) {
                 installSnapshot(state, offer.size(), offer.recorded(), member);

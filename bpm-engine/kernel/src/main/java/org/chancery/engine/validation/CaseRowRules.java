@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import java.util.stream.Stream;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -37,6 +38,8 @@ final class CaseRowRules {
             "ACT_RU_VARIABLE");
     /** The events that name the applicant of a case that someone else has opened. */
     private static final Set<String> OPENED_FOR = Set.of("filed-on-behalf", "reopened", "message-received");
+
+    static final String OUTBOX = "message-outbox";
 
     private final OpenedRecord record;
     private final RowValidator rows;
@@ -147,6 +150,14 @@ final class CaseRowRules {
                                             .equals(applicant)),
                     Rule.ROWS,
                     "its case has another service or applicant than its events");
+            for (ParsedTransition event : events) {
+                if (event.type().matches("reopened|message-received") && event.members().has("for")) {
+                    require(
+                            findOrigins(event).anyMatch(origin -> origin.text("APPLICANT_").equals(row.text("APPLICANT_"))),
+                            Rule.AUTHORITY,
+                            "it opens a case for someone who has not applied");
+                }
+            }
         }
         require(
                 !file.updates("SERVICE_", "APPLICANT_", "ORG_", "ROOT_ID_", "STARTED_AT_", "FILED_BY_"),
@@ -301,5 +312,19 @@ final class CaseRowRules {
                     Rule.ROWS,
                     "it waits for a timer that it does not set");
         }
+    }
+
+    /** Returns the case that has sent the message, or whose refusal an appeal has set aside. */
+    private Stream<RowChange.Row> findOrigins(ParsedTransition opening) {
+        Stream<String> numbers = opening.type().equals("reopened")
+                ? rows.changes("CH_APPEAL").stream()
+                        .filter(appeal -> appeal.updates("NEW_CASE_")
+                                && appeal.before().orElseThrow().text("NEW_CASE_").isEmpty()
+                                && rows.find("CH_CASE", appeal.row().text("APPEAL_")).row().text("STATUS_").equals("GRANTED"))
+                        .map(appeal -> appeal.row().text("ORIGINAL_"))
+                : rows.find("CH_REGISTER", OUTBOX, opening.text("message")).after().stream()
+                        .map(envelope -> envelope.text("VALUE_").split(" ")[0]);
+        return numbers.filter(origin -> !origin.equals(number))
+                .flatMap(origin -> rows.find("CH_CASE", origin).after().stream());
     }
 }

@@ -28,10 +28,11 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the variables and personal fields of one case with the record's events. It also keeps the case's owner from
- * replacing an answer that another organisation's user has given, unless the model provides for that. Not thread-safe.
+ * replacing an answer or another value, unless the model provides for that. Not thread-safe.
  */
 final class CaseValueRules {
     private static final String ANSWER = "answer ";
+    private static final String VALUE = "value ";
     /** The engine derives these from the position of an instance in its loop, and records no event for them. */
     private static final Set<String> LOOP_VARIABLES =
             Set.of("loopCounter", "nrOfActiveInstances", "nrOfCompletedInstances");
@@ -208,21 +209,31 @@ final class CaseValueRules {
         for (int number = 0; number < record.transitions().size(); number++) {
             ParsedTransition event = record.transitions().get(number);
             if (!isOwn(event, "entered") && !isOwn(event, "variable")
-                    || event.members().has("mapping")) {
+                    || event.type().equals("variable") && !event.text("mapping").isEmpty()) {
                 continue;
             }
             boolean submitted = number < firstStep || event.type().equals("entered");
             for (String name : namesIn(event)) {
+                String key = file.number() + " " + name;
                 if (byGuest && submitted && isSubmission()) {
-                    file.rows().remember(ANSWER + file.number() + " " + name);
-                } else {
-                    require(
-                            !file.rows().remembers(ANSWER + file.number() + " " + name)
-                                    || !byGuest && submitted && allowed.contains(name)
-                                    || event.type().equals("variable") && supplied.contains(name),
-                            Rule.AUTHORITY,
-                            "it replaces another organisation's answer " + name);
+                    file.rows().remember(ANSWER + key);
+                    continue;
                 }
+                boolean hasSource = !byGuest && submitted && allowed.contains(name)
+                        || event.type().equals("variable") && supplied.contains(name);
+                require(
+                        hasSource || !file.rows().remembers(ANSWER + key),
+                        Rule.AUTHORITY,
+                        "it replaces another organisation's answer " + name);
+                // Another organisation may have approved the owner's own values.
+                require(
+                        hasSource
+                                || !byGuest && submitted && record.has("request-closed")
+                                || file.rows().find("CH_CASE", file.number()).isInsert()
+                                || !file.rows().remembers(VALUE + key),
+                        Rule.AUTHORITY,
+                        "no form or step changes " + name);
+                file.rows().remember(VALUE + key);
             }
         }
     }

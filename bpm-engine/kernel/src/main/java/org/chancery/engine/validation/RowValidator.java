@@ -148,6 +148,7 @@ final class RowValidator implements RecordedRows {
         checkArchive();
         checkCounters();
         checkHistory();
+        checkOutbox();
         for (RowRuleExtension module : MODULES) {
             module.checkRows(this);
         }
@@ -250,6 +251,19 @@ final class RowValidator implements RecordedRows {
                                 .equals(image.value("VALUE_")),
                         Rule.ROWS,
                         "it does not advance a counter by one");
+            }
+        }
+    }
+
+    /** The recipient's organisation believes an outbox about who has sent a message. */
+    private void checkOutbox() throws InvalidRecordException {
+        for (RowChange entry : changes("CH_REGISTER")) {
+            if (entry.row().text("REGISTER_").equals(CaseRowRules.OUTBOX) && !entry.isDelete()) {
+                String[] senderAndShard = entry.row().text("VALUE_").split(" ");
+                require(
+                        senderAndShard.length == 2 && ownsCase(senderAndShard[0]),
+                        Rule.AUTHORITY,
+                        "it sends a message for another organisation's case");
             }
         }
     }

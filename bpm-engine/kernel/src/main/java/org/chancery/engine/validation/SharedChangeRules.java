@@ -1,4 +1,8 @@
 package org.chancery.engine.validation;
+import java.util.Optional;
+import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.MembershipChange;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -29,19 +33,17 @@ import org.chancery.ledger.Violation.Rule;
 record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster roster) {
     /** The events by which the owner of a case could skip or undo another organisation's step. */
     private static final Set<String> REPAIRS = Set.of("modified", "migrated", "moved", "edited", "restarted");
-    /** For each event that changes the rules for everyone, the map whose entry it records. */
-    private static final Map<String, String> ENTRY_EVENTS =
-            Map.of("calendar-set", "chancery.calendar", ActiveSchemaVersion.CHANGED, "chancery.schema");
-
     /** Returns the numbers of the cases that the record repairs. */
     Set<String> check() throws InvalidRecordException {
         List<RowChangeSet.Entry> released = rows.changedRows(RowOwner.Type.RELEASE);
-        if (!released.isEmpty() || record.has("deployed")) {
+        if (!released.isEmpty()
+                || record.has("deployed")
+                || record.images("ACT_GE_BYTEARRAY").anyMatch(file -> file.value("DEPLOYMENT_ID_") != null)) {
             checkRelease(released);
         }
         for (RowChangeSet.Entry entry : rows.changedRows(RowOwner.Type.APPROVED)) {
             RowChange.Row row = entry.after().orElseThrow();
-            requireApproved("entry " + row.text("REGISTER_") + " " + row.text("KEY_") + " " + row.text("VALUE_"));
+            rows.requireApproved("entry " + row.text("REGISTER_") + " " + row.text("KEY_") + " " + row.text("VALUE_"));
         }
         Set<String> repaired = new HashSet<>();
         for (ParsedTransition event : record.transitions()) {
@@ -49,19 +51,24 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                     !event.type().equals(SideLedgerAnchor.TYPE) && !event.type().equals(SideLedgerService.ADDED),
                     Rule.SHARED_CHANGE,
                     "it adds a shard, or changes a side ledger");
-            String map = ENTRY_EVENTS.get(event.type());
+            if (event.members().has("module") && isSchemaRecord() || event.type().startsWith("schema-")) {
+                checkSchemaChange(event);
+            }
+            require(!isSchemaRecord() || !event.members().has("modules"), Rule.SHARED_CHANGE, "it creates a schema");
+            if (event.type().equals(ClusterMembership.CHANGE_TYPE)) {
+                checkNodeChange(event);
+            }
             require(
-                    map == null
+                    !event.type().equals("calendar-set")
                             || rows.changes("CH_REGISTER").stream()
-                                    .anyMatch(entry ->
-                                            entry.row().text("REGISTER_").equals(map)),
+                                    .anyMatch(entry -> entry.row().text("REGISTER_").equals("chancery.calendar")),
                     Rule.SHARED_CHANGE,
-                    "it has the event " + event.type() + " without its entry");
+                    "it sets a calendar without its entry");
             if (REPAIRS.contains(event.type())) {
                 String number = rows.caseNumber(event);
                 if (!roster.approvals()
                         .contains("repair " + rows.find("CH_CASE", number).row().text("SERVICE_"))) {
-                    requireApproved("repair " + number);
+                    rows.requireApproved("repair " + number);
                 }
                 repaired.add(number);
             }
@@ -69,8 +76,35 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
         return repaired;
     }
 
-    private void requireApproved(String change) throws InvalidRecordException {
-        require(roster.approvals().contains(change), Rule.APPROVAL, "approve " + change);
+    private boolean isSchemaRecord() {
+        return record.header().path("kind").asString("").equals("schema");
+    }
+
+    /** An engine stops for good at a version that it does not know. */
+    private void checkSchemaChange(ParsedTransition event) throws InvalidRecordException {
+        RowChange entry = rows.find("CH_REGISTER", "chancery.schema", event.text("module") + "/" + event.text("to"));
+        require(
+                event.type().equals(ActiveSchemaVersion.CHANGED)
+                        && isSchemaRecord()
+                        && entry.isInsert()
+                        && entry.after().map(row -> row.text("VALUE_")).equals(Optional.of(event.text("hash"))),
+                Rule.SHARED_CHANGE,
+                "it changes the schema without its entry");
+    }
+
+    /** The executor chooses the next group key, so it must not be the node that is to lose the present one. */
+    private void checkNodeChange(ParsedTransition event) throws InvalidRecordException {
+        MembershipChange change = new MembershipChange(
+                Long.parseLong(event.text("list")),
+                ParsedTransition.texts(event.members().path("changes")));
+        if (change.upgrade().isEmpty()) {
+            rows.requireApproved("nodes " + change.list() + " " + Sha256.base64Url(change.text()));
+        }
+        String own = "(remove|renew) " + rows.executor().node() + "( .*)?";
+        require(
+                change.changes().stream().noneMatch(line -> line.matches(own)),
+                Rule.AUTHORITY,
+                "it replaces the key of the node that leads");
     }
 
     private void checkRelease(List<RowChangeSet.Entry> released) throws InvalidRecordException {
@@ -90,8 +124,15 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                         "it deploys two files of one name");
             }
         }
+        // The validator knows files from their images, even if the record deletes one again.
+        require(
+                record.images("ACT_GE_BYTEARRAY")
+                        .filter(file -> file.value("DEPLOYMENT_ID_") != null && file.value("BYTES_") != null)
+                        .allMatch(file -> files.containsValue(RecordDigests.hash((byte[]) file.value("BYTES_")))),
+                Rule.ROWS,
+                "it has a file that it does not deploy");
         String service = deployment.text("NAME_");
-        requireApproved("release " + service + " " + ModelFiles.hashListing(files));
+        rows.requireApproved("release " + service + " " + ModelFiles.hashListing(files));
         require(
                 rows.executor().ownsService(service),
                 Rule.AUTHORITY,

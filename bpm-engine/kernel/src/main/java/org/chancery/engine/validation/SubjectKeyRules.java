@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import org.chancery.engine.api.erasure.ErasureService;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -58,9 +59,17 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
                             && (!erasure.isInsert()
                                     || !erasure.row().text("REQUESTED_BY_").equals(person)
                                     || isRequestBy(person)
-                                    || state.contains(REQUESTED + person)),
+                                    || state.contains(REQUESTED + person)
+                                            && findUse(person, erasure.row().text("CASE_NUMBER_")) != Use.NONE),
                     Rule.AUTHORITY,
                     "it invents a person's request for erasure");
+            require(
+                    Stream.of(ErasureService.LegalBasis.values())
+                                    .anyMatch(basis -> basis.name().equals(erasure.row().text("REASON_")))
+                            && erasure.row().text("OVERRIDDEN_HOLDS_").matches("((OPEN_CASE|RETENTION) ?)*")
+                            && erasure.row().text("STATE_").matches("REQUESTED|DECLINED|CONFIRMED|ERASED"),
+                    Rule.ROWS,
+                    "its erasure cannot be read");
         }
         for (RowChange erasure : rows.changes("CH_SUBJECT_ERASURE")) {
             owners.requireExecutor(findKeeper(erasure.row().text("SUBJECT_")), "the key that it erases");
@@ -90,6 +99,9 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
             addUse(subjectIdsOf(rows.find("CH_CASE", number).row()).forSubject(party.text("PARTY_")), number, false);
         });
         record.part().actor().filter(this::isRequestBy).ifPresent(person -> state.add(REQUESTED + person));
+        inState("CH_ERASURE", "DECLINED")
+                .filter(row -> row.text("REQUESTED_BY_").equals(row.text("PERSON_ID_")))
+                .forEach(row -> state.remove(REQUESTED + row.text("PERSON_ID_")));
         inserted("CH_ERASURE_KEY")
                 .forEach(key -> release(
                         key.text("PERSON_ID_"),
@@ -130,6 +142,7 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
                     || owners.findPerson(key).filter(owners::isExecutor).isPresent()
                     || rows.find("CH_ACCOUNT", key).after().isEmpty();
             putUse(key, number, entrusted ? Use.ENTRUSTED : Use.CLAIMED);
+ state.remove(ERASABLE + key);
             state.putLong(CASE_COUNT + key, state.getLong(CASE_COUNT + key) + 1);
         }
     }

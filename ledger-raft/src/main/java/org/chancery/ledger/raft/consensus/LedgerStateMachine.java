@@ -1,4 +1,6 @@
 package org.chancery.ledger.raft.consensus;
+import java.util.Set;
+import java.util.HashSet;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -217,8 +219,13 @@ public final class LedgerStateMachine extends DurableStateMachine {
             records.removeIf(entry -> store.find(entry.id()).isEmpty());
         }
         long next = store.size();
+        Set<UUID> seen = new HashSet<>();
         for (int i = 0; i < records.size(); i++) {
-            observer.onEntry(next + i, records.get(i).id(), records.get(i).publicPart());
+            UUID id = records.get(i).id();
+            // The filter does not validate a duplicate, which may have any content.
+            if (!filter.isActive() || store.find(id).isEmpty() && seen.add(id)) {
+                observer.onEntry(next + i, id, records.get(i).publicPart());
+            }
         }
         List<Long> leaves = store.append(term, index, records);
         for (int i = 0; i < leaves.size(); i++) {
@@ -269,7 +276,7 @@ public final class LedgerStateMachine extends DurableStateMachine {
                         leader.getId(),
                         leaf -> appendCopied(leaf, leader.getId().toStringUtf8()),
                         store)
-                .thenApply(this::onCopyComplete)
+                .thenApply(position -> onCopyComplete(requirePlausible(position)))
                 .whenComplete((position, failure) -> onCopyFailed(failure));
     }
 

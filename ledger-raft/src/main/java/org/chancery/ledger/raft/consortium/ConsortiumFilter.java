@@ -95,6 +95,12 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         rejected.add(other, Optional.empty(), sanitize(new Violation(Rule.FORK, detail)));
     }
 
+    /** Returns whether a voter, which may be stopped, has evidence of a fork. */
+    public static boolean hasFoundFork(VoterDirectory directory) {
+        return new RejectedEntryStore(directory.rejectedEntries(), Clock.systemUTC())
+                .entries().stream().anyMatch(entry -> entry.violation().rule() == Rule.FORK);
+    }
+
     /** See {@link Consortium#rejectedEntries}. */
     public List<RejectedEntry> rejectedEntries() {
         return rejected.entries();

@@ -1,4 +1,14 @@
 package org.chancery.ledger.raft.consortium;
+import org.chancery.ledger.MemberRoster;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import java.util.HashSet;
+import org.chancery.ledger.raft.membership.ClusterFile;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.util.ProtoUtils;
+import static org.chancery.ledger.raft.storage.DurableStateMachine.isPlausible;
 
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -56,14 +66,15 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
 
             @Override
             public void onMessage(Q message) {
-                if (!refused && filter.isActive() && !accept(message, voterOf(session))) {
+                Q checked = filter.isActive() ? withoutFalseConfiguration(message) : message;
+                if (!refused && filter.isActive() && !accept(checked, voterOf(session))) {
                     refused = true;
                     call.close(
                             Status.PERMISSION_DENIED.withDescription("this voter may not send that message"),
                             new Metadata());
                 }
                 if (!refused) {
-                    super.onMessage(message);
+                    super.onMessage(checked);
                 }
             }
 
@@ -80,8 +91,8 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
     boolean accept(Object message, String sender) {
         return switch (message) {
             case AppendEntriesRequestProto append -> acceptEntries(append, sender);
-            case RequestVoteRequestProto vote -> mayLead(vote.getServerRequest(), sender);
-            case InstallSnapshotRequestProto snapshot -> mayLead(snapshot.getServerRequest(), sender);
+            case RequestVoteRequestProto vote -> mayLead(vote.getServerRequest(), sender) && isPlausible(vote.getCandidateTerm());
+            case InstallSnapshotRequestProto snapshot -> mayLead(snapshot.getServerRequest(), sender) && isPlausible(snapshot.getLeaderTerm());
             case StartLeaderElectionRequestProto election -> mayLead(election.getServerRequest(), sender);
             case TransferLeadershipRequestProto transfer ->
                 !filter.excludedLeaders().contains(sender)
@@ -100,7 +111,11 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
     }
 
     private boolean acceptEntries(AppendEntriesRequestProto append, String sender) {
-        if (!mayLead(append.getServerRequest(), sender)) {
+        if (!mayLead(append.getServerRequest(), sender)
+                || !isPlausible(append.getLeaderTerm())
+                || append.getEntriesList().stream()
+                        .anyMatch(entry -> entry.getTerm() > append.getLeaderTerm()
+                                || isFalseConfiguration(entry, append.getServerRequest()))) {
             return false;
         }
         if (isMainLedger(append.getServerRequest())) {
@@ -116,6 +131,61 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
             }
         }
         return true;
+    }
+
+    /**
+     * Cuts a message off before a configuration that the node list does not allow, so that Raft never stores one. If the list
+     * is only behind, the earlier entries update it, and the leader sends the rest again.
+     */
+    @SuppressWarnings("unchecked")
+    <Q> Q withoutFalseConfiguration(Q message) {
+        if (message instanceof AppendEntriesRequestProto append) {
+            List<LogEntryProto> allowed = append.getEntriesList().stream()
+                    .takeWhile(entry -> !isFalseConfiguration(entry, append.getServerRequest()))
+                    .toList();
+            if (!allowed.isEmpty() && allowed.size() < append.getEntriesCount()) {
+                return (Q) append.toBuilder().clearEntries().addAllEntries(allowed).build();
+            }
+        }
+        return message instanceof InstallSnapshotRequestProto snapshot
+                        && isFalseConfiguration(snapshot.getLastRaftConfigurationLogEntryProto(), snapshot.getServerRequest())
+                ? (Q) snapshot.toBuilder().clearLastRaftConfigurationLogEntryProto().build()
+                : message;
+    }
+
+    /** With other voters or addresses, a leader could decide alone, and nobody could remove it. */
+    private boolean isFalseConfiguration(LogEntryProto entry, RaftRpcRequestProto request) {
+        if (!entry.hasConfigurationEntry()
+                || !filter.isShared()
+                || nodes.membership().isSide(ProtoUtils.toRaftGroupId(request.getRaftGroupId()))) {
+            return false;
+        }
+        RaftConfigurationProto voters = entry.getConfigurationEntry();
+        return voters.getListenersCount() + voters.getOldListenersCount() > 0
+                || !isAllowed(voters.getPeersList(), true)
+                || !isAllowed(voters.getOldPeersList(), false);
+    }
+
+    /** @param complete whether it must have every member's node that votes */
+    private boolean isAllowed(List<RaftPeerProto> peers, boolean complete) {
+        ClusterFile list = nodes.current();
+        Set<String> missing = filter.roster().orElseThrow().members().stream()
+                .map(MemberRoster.Member::node)
+                .filter(id -> complete && list.findNode(id).isPresent() && nodes.isVoter(id))
+                .collect(Collectors.toCollection(HashSet::new));
+        for (RaftPeerProto peer : peers) {
+            String id = peer.getId().toStringUtf8();
+            missing.remove(id);
+            boolean known = list.isRemoved(id)
+                    || nodes.membership().peers().stream()
+                            .anyMatch(listed -> listed.getId().toString().equals(id)
+                                    && listed.getAddress().equals(peer.getAddress())
+                                    && listed.getPriority() == peer.getPriority());
+            if (!known) {
+                return false;
+            }
+        }
+        return missing.isEmpty();
     }
 
     private boolean mayLead(RaftRpcRequestProto request, String sender) {

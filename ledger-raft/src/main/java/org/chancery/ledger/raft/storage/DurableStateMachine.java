@@ -146,4 +146,19 @@ public abstract class DurableStateMachine extends BaseStateMachine {
         TermIndex position = durable;
         return position.getIndex() == RaftLog.INVALID_LOG_INDEX ? null : new AppliedSnapshotInfo(position);
     }
+
+    /**
+     * Returns whether a term or index from a peer leaves Raft room to count on. The limit grows with the clock, so a liar
+     * cannot exhaust it.
+     */
+    public static boolean isPlausible(long termOrIndex) {
+        return termOrIndex <= System.currentTimeMillis();
+    }
+
+    protected static TermIndex requirePlausible(TermIndex position) {
+        if (!isPlausible(position.getTerm()) || !isPlausible(position.getIndex())) {
+            throw new IllegalStateException("the leader claims to have applied the Raft entry " + position);
+        }
+        return position;
+    }
 }

@@ -22,6 +22,8 @@ public sealed interface SubjectKeyChange {
 
     byte VERSION = 1;
 
+    int KEY_BYTES = 32;
+
     /**
      * Assigns keys to subjects that never had one. Payload: count (2), then for each the subject (UTF), key length (1)
      * and key.

@@ -138,8 +138,7 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
             SubjectKeyChange change =
                     SubjectKeyChange.decode(entry.getStateMachineLogEntry().getLogData());
             boolean allowed = switch (change) {
-                // An empty key is a tombstone.
-                case SubjectKeyChange.Create(var keys) -> keys.values().stream().allMatch(key -> key.length > 0);
+                case SubjectKeyChange.Create(var keys) -> keys.values().stream().allMatch(key -> key.length == SubjectKeyChange.KEY_BYTES);
                 case SubjectKeyChange.Erase(String subject) -> awaitDecision(subject);
                 case SubjectKeyChange.RollSegment _ -> true;
             };
@@ -235,7 +234,8 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
         Thread.ofPlatform().daemon().name("subject-keys-copy").start(() -> {
             try {
                 SubjectKeyTable copy = SubjectKeyTransfer.fetch(peers, leader.getId());
-                if (policy.isActive() && !table.isKeptBy(copy, policy::allows)) {
+                requirePlausible(copy.applied());
+ if (policy.isActive() && !table.isKeptBy(copy, policy::allows)) {
                     throw new IOException("the leader's table drops or changes keys without an erasure in the ledger");
                 }
                 table.replaceWith(copy);

@@ -181,13 +181,17 @@ public final class SubjectKeyTable {
         return applied;
     }
 
-    /** Returns whether the other table has all of this one's keys and tombstones, except for erasures that are allowed. */
+    /** Returns whether a {@linkplain #decode decoded} table differs from this one only by new keys and allowed erasures. */
     boolean isKeptBy(SubjectKeyTable other, Predicate<String> mayErase) {
-        return decode(encode()).unsaved.entrySet().stream()
-                .allMatch(own -> other.lookUp(own.getKey())
-                        .filter(key ->
-                                Arrays.equals(key, own.getValue()) || key.length == 0 && mayErase.test(own.getKey()))
-                        .isPresent());
+        SortedMap<String, byte[]> own = decode(encode()).unsaved;
+        return own.isEmpty()
+                || other.unsaved.keySet().containsAll(own.keySet())
+                        && other.unsaved.entrySet().stream()
+                                .allMatch(copied -> Arrays.equals(copied.getValue(), own.get(copied.getKey()))
+                                        || (copied.getValue().length == 0
+                                                ? mayErase.test(copied.getKey())
+                                                : !own.containsKey(copied.getKey())
+                                                        && copied.getValue().length == SubjectKeyChange.KEY_BYTES));
     }
 
     /** Replaces the whole content with that of a table that is no longer used. */

@@ -31,7 +31,6 @@ import org.chancery.ledger.raft.subjectkeys.SubjectKeyChange;
 final class SubjectKeyWriter {
 
     private static final String TOPIC = "person-keys";
-    private static final int KEY_BYTES = 32;
     private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long APPLY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -153,7 +152,7 @@ final class SubjectKeyWriter {
         }
         SortedMap<String, byte[]> keys = new TreeMap<>();
         for (String subject : create.keys().keySet()) {
-            byte[] key = new byte[KEY_BYTES];
+            byte[] key = new byte[SubjectKeyChange.KEY_BYTES];
             random.nextBytes(key);
             keys.put(subject, key);
         }

@@ -1,4 +1,5 @@
 package org.chancery.engine.spi.conformance;
+import org.chancery.ledger.Violation;
 
 import java.util.List;
 import org.chancery.engine.spi.record.ParsedTransition;
@@ -22,4 +23,19 @@ public interface RecordedRows {
 
     /** Returns whether that organisation owns the case. */
     boolean ownsCase(String number);
+
+    /** Requires the roster's approval of a change, which is the text of its line after {@code approve}. */
+    default void requireApproved(String change) throws InvalidRecordException {
+        InvalidRecordException.require(executor().isApproved(change), Violation.Rule.APPROVAL, "approve " + change);
+    }
+
+    /**
+     * Requires that the custodian of a register or book belongs to the executor, or that the roster trusts the event's service
+     * with it. No rule can recompute everything that a step writes.
+     */
+    default void requireWriter(ParsedTransition event, String store, String custodian) throws InvalidRecordException {
+        if (!executor().ownsDepartment(custodian)) {
+            requireApproved("writer " + store + " " + find("CH_CASE", caseNumber(event)).row().text("SERVICE_"));
+        }
+    }
 }

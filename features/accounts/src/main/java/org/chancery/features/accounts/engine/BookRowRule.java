@@ -1,4 +1,5 @@
 package org.chancery.features.accounts.engine;
+import java.util.HashSet;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -45,6 +46,8 @@ record BookRowRule(RecordedRows record) {
             "payment-stopped",
             "balance-swept");
 
+    private static final String OTHER_STEP_EVENTS = "transfer-(reserved|voided)|account-(un)?frozen|payment-requested";
+
     /** A transfer as an event states it. A case's own account has the case's number. */
     private record Stated(String book, String id, String from, String to, long amount, boolean reversal) {}
 
@@ -55,6 +58,9 @@ record BookRowRule(RecordedRows record) {
         for (ParsedTransition event : record.events()) {
             if (CUSTODIANS_EVENTS.contains(event.type())) {
                 requireCustodian(event.text("book"));
+            }
+            if (TRANSFER_EVENTS.contains(event.type()) || event.type().matches(OTHER_STEP_EVENTS)) {
+                record.requireWriter(event, event.text("book") + Book.SUFFIX, bookOf(event.text("book")).custodian());
             }
             if (TRANSFER_EVENTS.contains(event.type())) {
                 stated.add(toStated(event, event.members()));
@@ -79,6 +85,7 @@ record BookRowRule(RecordedRows record) {
         checkBalances(checkTransfers(stated));
         checkPayments();
         checkBankEntries();
+        checkPayers();
         for (RowChange proposal : record.changes("CH_BOOK_PROPOSAL")) {
             RowChange.Row row = proposal.row();
             if (!proposal.isInsert()
@@ -272,6 +279,10 @@ record BookRowRule(RecordedRows record) {
                             "PARTY_"),
                     Rule.ROWS,
                     "it alters a payment");
+            require(
+                    !request || row.text("STATE_").matches("REQUESTED|CANCELLED|PAID"),
+                    Rule.ROWS,
+                    "it turns a request into an order");
             if (!request || !record.ownsCase(row.text("CASE_"))) {
                 requireCustodian(row.text("BOOK_"));
             }
@@ -316,6 +327,31 @@ record BookRowRule(RecordedRows record) {
                                     .isPresent();
             if (!stated || row.number("AMOUNT_") < 0 || !record.ownsCase(row.text("CASE_"))) {
                 requireCustodian(book);
+            }
+        }
+    }
+
+    /** A refund goes to the payer that the custodian's statement names. {@link PayeeCheck} compares it with the order. */
+    private void checkPayers() throws InvalidRecordException {
+        Set<String> fromBank = new HashSet<>(Set.of(""));
+        record.changes("CH_BANK_ENTRY").stream()
+                .flatMap(entry -> entry.before().stream())
+                .forEach(entry -> fromBank.add(entry.text("PAYER_")));
+        boolean joinsParts = record.events().stream()
+                .anyMatch(event -> event.type().equals("entries-regrouped")
+                        && event.members().path("entries").size() > 1);
+        Set<String> payers = new HashSet<>();
+        for (RowChange step : record.changes("CH_BOOK_STEP")) {
+            RowChange.Row row = step.row();
+            payers.add(row.text("PAYER_"));
+            if ((step.isInsert() || step.updates("PAYER_")) && !fromBank.contains(row.text("PAYER_")) && !joinsParts) {
+                requireCustodian(row.text("BOOK_"));
+            }
+        }
+        for (RowChange payment : record.changes("CH_PAYMENT")) {
+            RowChange.Row row = payment.row();
+            if (payment.isInsert() && row.text("KIND_").equals("REFUND") && !payers.contains(row.text("PARTY_"))) {
+                requireCustodian(row.text("BOOK_"));
             }
         }
     }

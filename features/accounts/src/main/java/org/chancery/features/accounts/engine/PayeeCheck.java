@@ -1,4 +1,5 @@
 package org.chancery.features.accounts.engine;
+import org.chancery.features.accounts.PaymentService;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -23,21 +24,23 @@ final class PayeeCheck {
 
     static Optional<String> findDeviation(RecordedStep step) {
         MoneyTask task = (MoneyTask) step.task();
-        if (task.operation() == MoneyOperation.REFUND) {
-            return Optional.empty(); // the checker compares it with the payer's commitment
+        boolean refund = task.operation() == MoneyOperation.REFUND;
+        if (refund && step.event().text("payee").isEmpty()) {
+            return Optional.empty(); // no bank pays it
         }
-        if (task.find(MoneyTask.PAYEE_REGISTER).isEmpty()) {
+        if (!refund && task.find(MoneyTask.PAYEE_REGISTER).isEmpty()) {
             return Optional.of("a typed payee must be held for the custodian")
                     .filter(_ -> !step.event().members().has("held"));
         }
         String stored = step.rows().apply("CH_PAYMENT").stream()
-                .filter(row -> row.text("ID_").equals(step.event().text("payment")))
+                .filter(row -> row.text("ID_").equals(step.event().text("payment"))
+                        && row.text("KIND_").equals(PaymentService.Kind.REFUND.name()) == refund)
                 .findFirst()
                 .orElseThrow()
                 .text("PARTY_");
         boolean isRight = StoredParty.decrypt(step.keys(), stored)
                 .map(payee -> payee.commitment().equals(step.event().text("payee"))
-                        && isRegistered(step, task, payee.party()))
+                        && (refund || isRegistered(step, task, payee.party())))
                 .orElseGet(() -> step.event().at().plus(ERASURE_ACCEPTED_AFTER).isBefore(EngineTransaction.now())
                         && StoredParty.subjectsOf(stored).stream().anyMatch(step.keys()::isErased));
         return isRight ? Optional.empty() : Optional.of("the order's payee is not the one in the register");

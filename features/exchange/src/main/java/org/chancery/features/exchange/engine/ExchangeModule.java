@@ -1,4 +1,12 @@
 package org.chancery.features.exchange.engine;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.features.exchange.Endpoint;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+import org.chancery.ledger.Violation.Rule;
 
 import java.sql.Connection;
 import java.time.LocalDate;
@@ -23,7 +31,7 @@ import org.chancery.features.exchange.conformance.ExchangeConformance;
 
 /** Connects connectors, offers and endpoints to the engine. */
 public final class ExchangeModule
-        implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension, GrantExtension {
+        implements ServiceExtension, RowRuleExtension, DeploymentExtension, TemplateExtension, ScenarioExtension, GrantExtension {
 
     private static final String DEMO_ROWS = ".rows.json";
 
@@ -115,5 +123,32 @@ public final class ExchangeModule
     @Override
     public List<String> messageBundles() {
         return List.of("org.chancery.features.exchange.messages");
+    }
+
+    /** Every organisation calls an endpoint, with its own secret, and believes the answer. So all must approve it. */
+    @Override
+    public void checkRows(RecordedRows record) throws InvalidRecordException {
+        for (RowChange change : record.changes("CH_ENDPOINT")) {
+            RowChange.Row row = change.row();
+            if (!change.isDelete() && !row.text("PROPOSED_").isEmpty()) {
+                JsonCodec.read(row.text("PROPOSED_"), Endpoint.class); // or no node could list the endpoints
+            }
+            if (change.isInsert() && !(row.text("ACTIVE_") + row.text("ACCOUNT_")).isEmpty()
+                    || change.updates("ACTIVE_", "ACCOUNT_")) {
+                Endpoint endpoint = JsonCodec.read(row.text("ACTIVE_"), Endpoint.class);
+                require(endpoint.name().equals(row.text("NAME_")), Rule.ROWS, "its endpoint has two names");
+                record.requireApproved("endpoint " + endpoint.name() + " " + endpoint.fingerprint());
+            }
+        }
+        for (RowChange policy : record.changes("CH_PEER_POLICY")) {
+            RowChange.Row endpoint = record.find("CH_ENDPOINT", policy.row().text("NAME_")).row();
+            require(
+                    policy.isInsert()
+                            && JsonCodec.read(endpoint.text("ACTIVE_"), Endpoint.class)
+                                    .policy()
+                                    .equals(policy.row().text("POLICY_")),
+                    Rule.ROWS,
+                    "its peer has another policy");
+        }
     }
 }

@@ -1,4 +1,5 @@
-package org.chancery.ledger.raft.consortium;
+package org.chancery.ledger.raft.group;
+import org.chancery.ledger.raft.consortium.ConsortiumFilter;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,7 +8,6 @@ import java.time.Clock;
 import java.util.List;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.Violation;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.RaftGroupStorage;
 import org.chancery.ledger.raft.storage.VoterDirectory;
@@ -28,9 +28,8 @@ public final class ForkRecovery {
     public static Path setHistoryAside(LedgerNodeConfig config, Clock clock) {
         GroupTopology topology = GroupTopology.of(config);
         VoterDirectory voter = topology.localVoters().getFirst().directory();
-        if (new RejectedEntryStore(voter.rejectedEntries(), clock)
-                .entries().stream().noneMatch(entry -> entry.violation().rule() == Violation.Rule.FORK)) {
-            throw new LedgerException.Unavailable(
+        if (!ConsortiumFilter.hasFoundFork(voter)) {
+throw new LedgerException.Unavailable(
                     "This node has found no fork, so it must keep its history. Nothing was changed");
         }
         Path data = config.data();
