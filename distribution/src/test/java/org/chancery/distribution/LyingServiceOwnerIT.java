@@ -1,4 +1,7 @@
 package org.chancery.distribution;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.features.exchange.Endpoint;
+import java.util.function.Function;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,6 +61,7 @@ class LyingServiceOwnerIT {
                 lieAboutAStatement(member.followUntil("statement-imported"));
                 lieAboutAReceipt(member.followUntil("payment-received"));
                 lieAboutATitle(member.followUntil("entry-written"));
+                lieAboutAnEndpoint(member.followUntil("payment-ordered"));
                 lieAboutAnOrder(member.followUntil("payment-ordered"));
                 member.follow();
             }
@@ -96,6 +100,9 @@ class LyingServiceOwnerIT {
     private void lieAboutAReceipt(ForgedRecord receipt) {
         earlierPayment =
                 receipt.opened().images("CH_PAYMENT").findFirst().orElseThrow().key()[0];
+        assertRejected(
+                receipt.withColumn("CH_PAYMENT", "STATE_", _ -> "ORDERED"), Rule.ROWS, "turns a request into an order");
+        assertRejected(receipt.withColumn("CH_BOOK_STEP", "PAYER_", _ -> "{}"), Rule.AUTHORITY, "only its custodian");
         assertRejected(receipt.withoutRows("CH_BANK_ENTRY"), Rule.ROWS, "does not take the bank's entry");
         assertRejected(
                 receipt.withColumn("CH_BOOK_BALANCE", "RECEIVED_", sum -> (Long) sum + 1),
@@ -124,6 +131,15 @@ class LyingServiceOwnerIT {
                         Change.UPDATE, "CH_REGISTER_DECLARATION", Map.of("NAME_", "land-rights", "PROCESSES_", "own"))),
                 Rule.SHARED_CHANGE,
                 "what a release has deployed");
+    }
+
+    private void lieAboutAnEndpoint(ForgedRecord any) {
+        Function<String, ForgedRecord> bankNamed = name -> any.withRow(ForgedRecord.row(
+                Change.INSERT,
+                "CH_ENDPOINT",
+                Map.of("NAME_", "own", "ACTIVE_", JsonCodec.write(Endpoint.named(name)), "ACCOUNT_", "", "PROPOSED_", "", "PROPOSER_", "")));
+        assertRejected(bankNamed.apply("own"), Rule.APPROVAL, "approve endpoint own");
+        assertRejected(bankNamed.apply("../voter-2/keys/member"), Rule.ROWS, "two names");
     }
 
     private void lieAboutAnOrder(ForgedRecord order) {

@@ -32,7 +32,7 @@ class ShippedScenariosValidationIT {
      */
     private static final Set<String> WITH_PORTAL = Stream.concat(
                     Stream.of(
-                                    "identity-proofing identity-change chain-governance appeal evl budget-audit fund-investigation public-tender tender-amendment tender-bid tender-objection"
+                                    "identity-proofing identity-change chain-governance governance-audit governance-capacity governance-keys governance-plan appeal evl budget-audit fund-investigation public-tender tender-amendment tender-bid tender-objection"
                                             .split(" "))
                             .map("service:"::concat),
                     Stream.of("staff", "court"))

@@ -1,4 +1,6 @@
 package org.chancery.engine;
+import org.chancery.engine.api.node.ClusterNodeService;
+import org.apache.ratis.protocol.RaftPeer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -743,5 +745,45 @@ class ConsortiumIT {
                 () -> nodes.keySet().stream().allMatch(node -> keys(node).isErased(person)));
         await("its record", () -> erasures.get(first, id).state() == ErasureService.State.ERASED);
         assertThat(nodes.get(MARKET).consortium().rejectedEntries()).isEmpty();
+    }
+
+    @Test
+    void liarCannotChangeTheVotersAndIsRemoved() throws Exception {
+        owner = MARKET;
+        enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
+        String number = apply("a");
+
+        // The honest voters never store a configuration without one of them, so they go on under another leader.
+        RaftVoter liar = raft(LIAR);
+        List<RaftPeer> withoutPortal = liar.membership().others("voter-1");
+        Thread attempt = Thread.ofPlatform().daemon().start(() -> {
+            try {
+                liar.setVoters(liar.membership().ledgerGroup(), withoutPortal);
+            } catch (IOException | InterruptedException refused) {
+                // as expected
+            }
+        });
+        await("another leader", () -> HONEST.stream().anyMatch(node -> raft(node).ledger().getInfo().isLeaderReady()));
+        attempt.interrupt();
+        lead(PORTAL);
+        assertThat(HONEST).allSatisfy(node -> assertThat(raft(node).ledger().getRaftConf().getCurrentPeers()).hasSize(4));
+
+        List<String> removal = List.of("remove voter-4");
+        Actor second = TestActors.person("p-tax-admin", "tax", Actor.Role.ADMINISTRATOR);
+        String request = engine(MARKET)
+                .service(ClusterNodeService.class)
+                .propose(TestActors.person("p-amr-admin", "amr", Actor.Role.ADMINISTRATOR), removal);
+        assertThat(engine(REVENUE).catchUp(Duration.ofSeconds(30))).isTrue();
+        Runnable confirm = () -> engine(REVENUE).service(ClusterNodeService.class).confirm(second, request, removal);
+        Object line = catchThrowableOfType(EngineException.NotPermitted.class, confirm::run).details().get("line");
+        enrol(writeRoster(3, text -> text.replace("rules 1\n", "rules 1\n" + line + "\n"), HONEST));
+        confirm.run();
+        await("three voters", () -> HONEST.stream().allMatch(node -> raft(node).currentVoters().size() == 3));
+        nodes.remove(LIAR).stop();
+
+        enrol(writeRoster(4, text -> text.substring(0, text.indexOf("member police")), HONEST));
+        complete(MARKET, AMR_LI, number, GRANT);
+        complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));
+        assertSameLog();
     }
 }

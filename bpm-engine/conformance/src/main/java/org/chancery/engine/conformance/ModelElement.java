@@ -20,7 +20,7 @@ public record ModelElement(
         String form,
         String loopVariable,
         Set<String> suppliedNames) {
-    /** The properties that name what a step pays or writes, and so never what it sets. */
+    /** The properties that name what a step pays or writes, and so never what it sets. Only a read sets its values. */
     private static final String INPUT_PROPERTIES =
             "amount|settledAmount|currency|account|(from|to)Account|payee.*|entryKey|(entry|personal)Values";
 
@@ -37,8 +37,8 @@ public record ModelElement(
                 Stream.concat(
                                 Stream.concat(model.sources().supplied().stream(), Stream.of(node.decisionCall().result())),
                                 node.handlerCall().stream()
-                                        .flatMap(call -> call.properties().entrySet().stream())
-                                        .filter(property -> !property.getKey().matches(INPUT_PROPERTIES))
+                                        .flatMap(call -> call.properties().entrySet().stream()
+                                        .filter(property -> call.name().equals("findEntry") && property.getKey().endsWith("Values") || !property.getKey().matches(INPUT_PROPERTIES)))
                                         .map(Map.Entry::getValue)
                                         .flatMap(value -> Stream.of(value.split("[^\\w]+"))))
                         .collect(Collectors.toSet()));

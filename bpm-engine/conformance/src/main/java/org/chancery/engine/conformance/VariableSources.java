@@ -24,7 +24,7 @@ record VariableSources(Set<String> computed, Set<String> supplied, boolean hasLi
                     .filter(mapping -> !mapping.kind().equals(VariableMapping.IN))
                     .forEach(mapping -> computed.add(mapping.name()));
         }
-        Set<String> supplied = new HashSet<>(Set.of("promisedDue", "statutoryDue"));
+        Set<String> supplied = new HashSet<>(Set.of("promisedDue", "statutoryDue", "calendarProvisional"));
         ModelDom.walk(process).forEach(element -> {
             Stream.of("errorCodeVariable", "errorMessageVariable", "escalationCodeVariable")
                     .forEach(name -> supplied.add(ModelDom.extension(element, name)));

@@ -204,6 +204,8 @@ final class CaseValueRules {
         for (ParsedTransition event : record.transitions()) {
             if (event.type().matches("started|passed|completed")) {
                 file.findElement(event).ifPresent(element -> supplied.addAll(element.suppliedNames()));
+            } else if (event.type().equals("deadlines")) {
+                supplied.addAll(List.of("promisedDue", "statutoryDue"));
             }
         }
         for (int number = 0; number < record.transitions().size(); number++) {
@@ -228,6 +230,7 @@ final class CaseValueRules {
                 // Another organisation may have approved the owner's own values.
                 require(
                         hasSource
+                                || name.equals("nrOfInstances") // of another loop
                                 || !byGuest && submitted && record.has("request-closed")
                                 || file.rows().find("CH_CASE", file.number()).isInsert()
                                 || !file.rows().remembers(VALUE + key),

@@ -307,6 +307,43 @@ class RecordValidatorTest {
                 unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"type\":\"variable\"}"),
                 Rule.AUTHORITY,
                 "answer verdict");
+        assertRejected(
+                unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"mapping\":\"\",\"type\":\"variable\"}"),
+                Rule.AUTHORITY,
+                "answer verdict");
+        assertRejected(
+                unsignedEvent("{\"element\":\"none\",\"facts\":{\"verdict\":\"grant\"},\"mapping\":\"input\",\"type\":\"variable\"}"),
+                Rule.EVENTS,
+                "input parameters");
+    }
+
+    @Test
+    void ownerCannotChangeItsOwnAnswersAfterwardsEither(@TempDir Path directory) {
+        member.close();
+        member = new ValidatingMember(
+                engine.ledger,
+                directory,
+                Map.of("portal", Set.of("public", "tax"), LIAR, Set.of("amr", "service:licence")));
+        complete(AMR_LI, ASK_FOR_MORE);
+        member.follow();
+        assertRejected(
+                unsignedEvent("{\"facts\":{\"score\":9},\"type\":\"variable\"}"),
+                Rule.AUTHORITY,
+                "no form or step changes score");
+        assertCaseStillCompletes();
+    }
+
+    @Test
+    void leaderCannotSpoilARecordAndBlameItsExecutor() {
+        ForgedRecord honest = reopen(signedByMarket(decision));
+        for (ForgedRecord spoilt : List.of(
+                honest.replace("\"published\":\\[]", "\"published\":[{\"type\":\"x\"}]"),
+                honest.replace("\"kind\":\"business\"", "\"kind\":\"technical\""))) {
+            assertThat(member.precheck(spoilt.entry())).hasValueSatisfying(violation -> {
+                assertThat(violation.rule()).isEqualTo(Rule.SIGNATURE);
+                assertThat(violation.executor()).isEmpty();
+            });
+        }
     }
 
     @Test

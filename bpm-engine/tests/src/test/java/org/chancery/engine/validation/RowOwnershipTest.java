@@ -289,4 +289,31 @@ class RowOwnershipTest {
                 .isEmpty();
         assertThat(member.isErasable("account-of-p-own")).isTrue();
     }
+
+    @Test
+    void recordCannotNameASchemaThatStopsTheOthersEngines() {
+        ForgedRecord unknown = blank.replace("\"kind\":\"\\w+\"", "\"kind\":\"schema\"");
+        for (String event : List.of("{\"module\":\"none\",\"type\":\"x\"}", "{\"modules\":[{}],\"type\":\"x\"}")) {
+            assertThat(member.validate(member.sign(unknown.withEvent(event), LIAR)))
+                    .map(Violation::rule)
+                    .contains(Rule.SHARED_CHANGE);
+        }
+    }
+
+    @Test
+    void organisationCannotPlantAFileOrSendAMessageForAnother() {
+        assertRejected(
+                Rule.SHARED_CHANGE,
+                "what a release has deployed",
+                insert("ACT_GE_BYTEARRAY", Map.of("ID_", "planted", "DEPLOYMENT_ID_", deploymentId(), "BYTES_", SECRET)),
+                ForgedRecord.row(Change.DELETE, "ACT_GE_BYTEARRAY", Map.of("ID_", "planted")));
+        assertRejected(
+                Rule.AUTHORITY,
+                "message for another organisation's case",
+                insert("CH_REGISTER", Map.of("REGISTER_", "message-outbox", "KEY_", "m", "VALUE_", number + " main")));
+    }
+
+    private String deploymentId() {
+        return engine.engine.getRepositoryService().createDeploymentQuery().list().getFirst().getId();
+    }
 }

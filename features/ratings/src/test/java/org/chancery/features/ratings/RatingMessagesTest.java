@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RatingMessagesTest {
 
     private static final Pattern KEY =
-            Pattern.compile("(?<!@Command\\()\"((?:rat(?:e|ed|ing|ings)|scenario|nav)\\.[a-z.-]+[a-z])\"");
+            Pattern.compile("(?<!@Command\\((?:value = )?)\"((?:rat(?:e|ed|ing|ings)|scenario|nav)\\.[a-z.-]+[a-z])\"");
     private static final Pattern PARAMETER = Pattern.compile("\\{[^}]+}");
 
     private final String name = new RatingsModule().messageBundles().getFirst();
