@@ -1,7 +1,4 @@
 package org.chancery.distribution;
-import org.chancery.engine.api.json.JsonCodec;
-import org.chancery.features.exchange.Endpoint;
-import java.util.function.Function;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,11 +7,14 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.fixtures.ValidatingMember;
 import org.chancery.engine.gate.ForgedRecord;
 import org.chancery.engine.rowimage.RowImage.Change;
 import org.chancery.engine.workbench.OfflineWorkbench;
+import org.chancery.features.exchange.Endpoint;
 import org.chancery.ledger.Violation.Rule;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.scenario.PackScenarioRunner;
@@ -137,7 +137,17 @@ class LyingServiceOwnerIT {
         Function<String, ForgedRecord> bankNamed = name -> any.withRow(ForgedRecord.row(
                 Change.INSERT,
                 "CH_ENDPOINT",
-                Map.of("NAME_", "own", "ACTIVE_", JsonCodec.write(Endpoint.named(name)), "ACCOUNT_", "", "PROPOSED_", "", "PROPOSER_", "")));
+                Map.of(
+                        "NAME_",
+                        "own",
+                        "ACTIVE_",
+                        JsonCodec.write(Endpoint.named(name)),
+                        "ACCOUNT_",
+                        "",
+                        "PROPOSED_",
+                        "",
+                        "PROPOSER_",
+                        "")));
         assertRejected(bankNamed.apply("own"), Rule.APPROVAL, "approve endpoint own");
         assertRejected(bankNamed.apply("../voter-2/keys/member"), Rule.ROWS, "two names");
     }

@@ -1,6 +1,4 @@
 package org.chancery.engine;
-import org.chancery.engine.api.node.ClusterNodeService;
-import org.apache.ratis.protocol.RaftPeer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -49,6 +47,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -61,6 +60,7 @@ import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.node.ClusterNodeService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineAvailability;
 import org.chancery.engine.api.node.EngineConfig;
@@ -90,8 +90,8 @@ import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.consensus.EntryProposal;
 import org.chancery.ledger.raft.consensus.LedgerAppender;
 import org.chancery.ledger.raft.consensus.RaftVoter;
-import org.chancery.ledger.raft.group.ForkRecovery;
 import org.chancery.ledger.raft.consortium.RosterFile;
+import org.chancery.ledger.raft.group.ForkRecovery;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
@@ -763,10 +763,15 @@ class ConsortiumIT {
                 // as expected
             }
         });
-        await("another leader", () -> HONEST.stream().anyMatch(node -> raft(node).ledger().getInfo().isLeaderReady()));
+        await(
+                "another leader",
+                () -> HONEST.stream()
+                        .anyMatch(node -> raft(node).ledger().getInfo().isLeaderReady()));
         attempt.interrupt();
         lead(PORTAL);
-        assertThat(HONEST).allSatisfy(node -> assertThat(raft(node).ledger().getRaftConf().getCurrentPeers()).hasSize(4));
+        assertThat(HONEST)
+                .allSatisfy(node -> assertThat(raft(node).ledger().getRaftConf().getCurrentPeers())
+                        .hasSize(4));
 
         List<String> removal = List.of("remove voter-4");
         Actor second = TestActors.person("p-tax-admin", "tax", Actor.Role.ADMINISTRATOR);
@@ -774,11 +779,17 @@ class ConsortiumIT {
                 .service(ClusterNodeService.class)
                 .propose(TestActors.person("p-amr-admin", "amr", Actor.Role.ADMINISTRATOR), removal);
         assertThat(engine(REVENUE).catchUp(Duration.ofSeconds(30))).isTrue();
-        Runnable confirm = () -> engine(REVENUE).service(ClusterNodeService.class).confirm(second, request, removal);
-        Object line = catchThrowableOfType(EngineException.NotPermitted.class, confirm::run).details().get("line");
+        Runnable confirm =
+                () -> engine(REVENUE).service(ClusterNodeService.class).confirm(second, request, removal);
+        Object line = catchThrowableOfType(EngineException.NotPermitted.class, confirm::run)
+                .details()
+                .get("line");
         enrol(writeRoster(3, text -> text.replace("rules 1\n", "rules 1\n" + line + "\n"), HONEST));
         confirm.run();
-        await("three voters", () -> HONEST.stream().allMatch(node -> raft(node).currentVoters().size() == 3));
+        await(
+                "three voters",
+                () -> HONEST.stream()
+                        .allMatch(node -> raft(node).currentVoters().size() == 3));
         nodes.remove(LIAR).stop();
 
         enrol(writeRoster(4, text -> text.substring(0, text.indexOf("member police")), HONEST));

@@ -106,7 +106,8 @@ public record SignedRoster(MemberRoster roster, SignedNote note) {
             Duration maxSkew = Duration.ofMinutes(
                     isNext("skew") ? Long.parseLong(read("skew", "[1-9]\\d{0,7}")) : DEFAULT_SKEW_MINUTES);
             Set<String> approvers = readAll("approver", NAME);
-            Set<String> approvals = readAll("approve", "(release|repair|entry|nodes|endpoint|writer) [\\p{Graph} ]{1,400}");
+            Set<String> approvals =
+                    readAll("approve", "(release|repair|entry|nodes|endpoint|writer) [\\p{Graph} ]{1,400}");
             List<Member> members = new ArrayList<>();
             do {
                 members.add(member());

@@ -80,7 +80,8 @@ public final class CommitConformance {
     private static boolean isObjection(CheckerFinding finding) {
         return switch (finding.kind()) {
             case DEVIATION -> !InterventionChecker.isIntervention(finding);
-            case NOT_JUDGED -> ENDS_CHECKING.contains(finding.code()) || finding.code().equals(MISSING_AMOUNT);
+            case NOT_JUDGED ->
+                ENDS_CHECKING.contains(finding.code()) || finding.code().equals(MISSING_AMOUNT);
             case PREMISE, OMISSION, PROPOSED, RECORDED -> false;
         };
     }

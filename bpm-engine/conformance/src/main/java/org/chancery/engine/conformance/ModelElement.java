@@ -1,6 +1,6 @@
 package org.chancery.engine.conformance;
-import java.util.Map;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,10 +35,15 @@ public record ModelElement(
                         .map(ProcessNode.MultiInstance::elementVariable)
                         .orElse(""),
                 Stream.concat(
-                                Stream.concat(model.sources().supplied().stream(), Stream.of(node.decisionCall().result())),
+                                Stream.concat(
+                                        model.sources().supplied().stream(),
+                                        Stream.of(node.decisionCall().result())),
                                 node.handlerCall().stream()
                                         .flatMap(call -> call.properties().entrySet().stream()
-                                        .filter(property -> call.name().equals("findEntry") && property.getKey().endsWith("Values") || !property.getKey().matches(INPUT_PROPERTIES)))
+                                                .filter(property -> call.name().equals("findEntry")
+                                                                && property.getKey()
+                                                                        .endsWith("Values")
+                                                        || !property.getKey().matches(INPUT_PROPERTIES)))
                                         .map(Map.Entry::getValue)
                                         .flatMap(value -> Stream.of(value.split("[^\\w]+"))))
                         .collect(Collectors.toSet()));

@@ -85,7 +85,8 @@ final class VariableChecker {
                 .flatMap(activity -> activity.scope.model.nodes().values().stream())
                 .anyMatch(node -> node.isTriggeredBy(ProcessNode.Trigger.CONDITION));
         if (!inputs.isEmpty() && !interruptible && recordState.interventions.isEmpty()) {
-            recordState.unexplained.add("the input parameters of " + inputs.getFirst().element());
+            recordState.unexplained.add(
+                    "the input parameters of " + inputs.getFirst().element());
         }
         inputs.clear();
     }
@@ -234,9 +235,11 @@ final class VariableChecker {
                 state.activity(step.instance()).or(() -> lastStarted); // a passed one has no tag
         Optional<ReplayScope> scope = named.or(() -> task.map(found -> found.scope));
         boolean replacesResult = lastStarted
-                .filter(started -> values.containsKey(started.node.decisionCall().result()))
+                .filter(started ->
+                        values.containsKey(started.node.decisionCall().result()))
                 .isPresent();
-        if (scope.isEmpty() || (replacesResult || !step.text("mapping").isEmpty()) && recordState.interventions.isEmpty()) {
+        if (scope.isEmpty()
+                || (replacesResult || !step.text("mapping").isEmpty()) && recordState.interventions.isEmpty()) {
             recordState.unexplained.add("the variables " + values.keySet());
         }
         if (scope.isEmpty()) {

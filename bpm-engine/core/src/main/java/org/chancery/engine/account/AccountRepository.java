@@ -346,7 +346,9 @@ final class AccountRepository {
     private boolean isVouchedFor(UserAccount account) {
         return isOwn(account)
                 || memberScope().shared().stream()
-                        .allMatch(roster -> roster.ownerOfDepartment(account.access().organisation()).equals(roster.portal()));
+                        .allMatch(roster -> roster.ownerOfDepartment(
+                                        account.access().organisation())
+                                .equals(roster.portal()));
     }
 
     private <T> Optional<T> decrypt(String keyId, byte[] ciphertext, Class<T> type) {

@@ -1,5 +1,4 @@
 package org.chancery.engine.message;
-import org.chancery.engine.spi.cases.OwnedRows;
 
 import java.sql.Connection;
 import java.time.InstantSource;
@@ -16,6 +15,7 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.operaton.bpm.engine.RuntimeService;
@@ -58,7 +58,9 @@ final class CaseMessageCorrelator {
     }
 
     private boolean correlate(Connection connection, ShardReplica from, CaseMessage message, UUID record) {
-        Optional<CaseEntity> file = new CaseRepository(connection).findByNumber(message.recipient()).filter(_ -> isDeclaredBySender(connection, message));
+        Optional<CaseEntity> file = new CaseRepository(connection)
+                .findByNumber(message.recipient())
+                .filter(_ -> isDeclaredBySender(connection, message));
         Optional<String> rejection =
                 file.isEmpty() ? Optional.of("no-case") : file.get().endedAt().map(at -> "ended");
         Optional<EventSubscription> waiting = file.flatMap(found -> findSubscription(found, message));
@@ -83,7 +85,8 @@ final class CaseMessageCorrelator {
         return OwnedRows.ownsCase(connection, sender)
                 || new CaseRepository(connection)
                         .findByNumber(sender).stream()
-                                .flatMap(file -> files.process(file.definitionId()).messaging().outgoing().values().stream())
+                                .flatMap(file ->
+                                        files.process(file.definitionId()).messaging().outgoing().values().stream())
                                 .anyMatch(declared -> declared.name().equals(message.name()));
     }
 

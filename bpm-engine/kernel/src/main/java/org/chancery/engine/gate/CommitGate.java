@@ -1,11 +1,10 @@
 package org.chancery.engine.gate;
-import java.util.Arrays;
-import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +23,7 @@ import org.chancery.engine.projection.CaseProjection;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImageApplier;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.sql.CommitRejectedException;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Leaf;
@@ -459,7 +459,9 @@ public final class CommitGate {
             Connection connection, LedgerRecordFactory.PreparedRecord prepared, AppendResult leaf) throws SQLException {
         // Another organisation can submit a record with the same id at the same time.
         if (ledger.memberScope().isShared()
-                && !Arrays.equals(ledger.leaf(leaf.index()).privatePart(), prepared.entry().privatePart())) {
+                && !Arrays.equals(
+                        ledger.leaf(leaf.index()).privatePart(),
+                        prepared.entry().privatePart())) {
             rollbackQuietly(connection);
             throw new CommitRejectedException(new EngineException.UnknownOutcome(leaf.id(), null));
         }

@@ -1,17 +1,17 @@
 package org.chancery.engine.gate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.chancery.engine.api.json.JsonCodec;
-import tools.jackson.databind.JsonNode;
-import org.chancery.ledger.Sha256;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.api.RecordId;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.RecordOpening;
+import org.chancery.ledger.Sha256;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A record as its executor shows it to the organisations that must sign it.

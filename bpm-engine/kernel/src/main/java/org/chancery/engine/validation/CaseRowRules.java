@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import java.util.stream.Stream;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.conformance.CommitConformance;
 import org.chancery.engine.conformance.ModelElement;
@@ -151,9 +151,12 @@ final class CaseRowRules {
                     Rule.ROWS,
                     "its case has another service or applicant than its events");
             for (ParsedTransition event : events) {
-                if (event.type().matches("reopened|message-received") && event.members().has("for")) {
+                if (event.type().matches("reopened|message-received")
+                        && event.members().has("for")) {
                     require(
-                            findOrigins(event).anyMatch(origin -> origin.text("APPLICANT_").equals(row.text("APPLICANT_"))),
+                            findOrigins(event)
+                                    .anyMatch(
+                                            origin -> origin.text("APPLICANT_").equals(row.text("APPLICANT_"))),
                             Rule.AUTHORITY,
                             "it opens a case for someone who has not applied");
                 }
@@ -319,8 +322,14 @@ final class CaseRowRules {
         Stream<String> numbers = opening.type().equals("reopened")
                 ? rows.changes("CH_APPEAL").stream()
                         .filter(appeal -> appeal.updates("NEW_CASE_")
-                                && appeal.before().orElseThrow().text("NEW_CASE_").isEmpty()
-                                && rows.find("CH_CASE", appeal.row().text("APPEAL_")).row().text("STATUS_").equals("GRANTED"))
+                                && appeal.before()
+                                        .orElseThrow()
+                                        .text("NEW_CASE_")
+                                        .isEmpty()
+                                && rows.find("CH_CASE", appeal.row().text("APPEAL_"))
+                                        .row()
+                                        .text("STATUS_")
+                                        .equals("GRANTED"))
                         .map(appeal -> appeal.row().text("ORIGINAL_"))
                 : rows.find("CH_REGISTER", OUTBOX, opening.text("message")).after().stream()
                         .map(envelope -> envelope.text("VALUE_").split(" ")[0]);

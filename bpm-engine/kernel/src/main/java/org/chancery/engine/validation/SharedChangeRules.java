@@ -1,14 +1,11 @@
 package org.chancery.engine.validation;
-import java.util.Optional;
-import org.chancery.ledger.ClusterMembership;
-import org.chancery.ledger.Sha256;
-import org.chancery.ledger.MembershipChange;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,7 +18,10 @@ import org.chancery.engine.spi.conformance.InvalidRecordException;
 import org.chancery.engine.spi.conformance.RowChange;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.MembershipChange;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.Violation.Rule;
@@ -51,7 +51,8 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                     !event.type().equals(SideLedgerAnchor.TYPE) && !event.type().equals(SideLedgerService.ADDED),
                     Rule.SHARED_CHANGE,
                     "it adds a shard, or changes a side ledger");
-            if (event.members().has("module") && isSchemaRecord() || event.type().startsWith("schema-")) {
+            if (event.members().has("module") && isSchemaRecord()
+                    || event.type().startsWith("schema-")) {
                 checkSchemaChange(event);
             }
             require(!isSchemaRecord() || !event.members().has("modules"), Rule.SHARED_CHANGE, "it creates a schema");
@@ -61,7 +62,8 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
             require(
                     !event.type().equals("calendar-set")
                             || rows.changes("CH_REGISTER").stream()
-                                    .anyMatch(entry -> entry.row().text("REGISTER_").equals("chancery.calendar")),
+                                    .anyMatch(entry ->
+                                            entry.row().text("REGISTER_").equals("chancery.calendar")),
                     Rule.SHARED_CHANGE,
                     "it sets a calendar without its entry");
             if (REPAIRS.contains(event.type())) {

@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.api.erasure.ErasureService;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.spi.cases.CaseSubjectIds;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
@@ -65,7 +65,8 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
                     "it invents a person's request for erasure");
             require(
                     Stream.of(ErasureService.LegalBasis.values())
-                                    .anyMatch(basis -> basis.name().equals(erasure.row().text("REASON_")))
+                                    .anyMatch(basis ->
+                                            basis.name().equals(erasure.row().text("REASON_")))
                             && erasure.row().text("OVERRIDDEN_HOLDS_").matches("((OPEN_CASE|RETENTION) ?)*")
                             && erasure.row().text("STATE_").matches("REQUESTED|DECLINED|CONFIRMED|ERASED"),
                     Rule.ROWS,
@@ -142,7 +143,7 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
                     || owners.findPerson(key).filter(owners::isExecutor).isPresent()
                     || rows.find("CH_ACCOUNT", key).after().isEmpty();
             putUse(key, number, entrusted ? Use.ENTRUSTED : Use.CLAIMED);
- state.remove(ERASABLE + key);
+            state.remove(ERASABLE + key);
             state.putLong(CASE_COUNT + key, state.getLong(CASE_COUNT + key) + 1);
         }
     }

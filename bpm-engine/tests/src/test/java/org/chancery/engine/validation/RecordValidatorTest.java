@@ -312,7 +312,8 @@ class RecordValidatorTest {
                 Rule.AUTHORITY,
                 "answer verdict");
         assertRejected(
-                unsignedEvent("{\"element\":\"none\",\"facts\":{\"verdict\":\"grant\"},\"mapping\":\"input\",\"type\":\"variable\"}"),
+                unsignedEvent(
+                        "{\"element\":\"none\",\"facts\":{\"verdict\":\"grant\"},\"mapping\":\"input\",\"type\":\"variable\"}"),
                 Rule.EVENTS,
                 "input parameters");
     }

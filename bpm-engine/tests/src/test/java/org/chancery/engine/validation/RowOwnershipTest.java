@@ -305,7 +305,9 @@ class RowOwnershipTest {
         assertRejected(
                 Rule.SHARED_CHANGE,
                 "what a release has deployed",
-                insert("ACT_GE_BYTEARRAY", Map.of("ID_", "planted", "DEPLOYMENT_ID_", deploymentId(), "BYTES_", SECRET)),
+                insert(
+                        "ACT_GE_BYTEARRAY",
+                        Map.of("ID_", "planted", "DEPLOYMENT_ID_", deploymentId(), "BYTES_", SECRET)),
                 ForgedRecord.row(Change.DELETE, "ACT_GE_BYTEARRAY", Map.of("ID_", "planted")));
         assertRejected(
                 Rule.AUTHORITY,
@@ -314,6 +316,11 @@ class RowOwnershipTest {
     }
 
     private String deploymentId() {
-        return engine.engine.getRepositoryService().createDeploymentQuery().list().getFirst().getId();
+        return engine.engine
+                .getRepositoryService()
+                .createDeploymentQuery()
+                .list()
+                .getFirst()
+                .getId();
     }
 }

@@ -1,10 +1,10 @@
 package org.chancery.ledger.raft.consensus;
-import java.util.Set;
-import java.util.HashSet;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,15 +1,11 @@
 package org.chancery.ledger.raft.consortium;
-import org.chancery.ledger.MemberRoster;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.List;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
-import java.util.HashSet;
-import org.chancery.ledger.raft.membership.ClusterFile;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.util.ProtoUtils;
+
 import static org.chancery.ledger.raft.storage.DurableStateMachine.isPlausible;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.conf.Parameters;
@@ -19,6 +15,8 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -31,6 +29,9 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.util.ProtoUtils;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.transport.RpcRequestCodec;
 
@@ -91,8 +92,10 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
     boolean accept(Object message, String sender) {
         return switch (message) {
             case AppendEntriesRequestProto append -> acceptEntries(append, sender);
-            case RequestVoteRequestProto vote -> mayLead(vote.getServerRequest(), sender) && isPlausible(vote.getCandidateTerm());
-            case InstallSnapshotRequestProto snapshot -> mayLead(snapshot.getServerRequest(), sender) && isPlausible(snapshot.getLeaderTerm());
+            case RequestVoteRequestProto vote ->
+                mayLead(vote.getServerRequest(), sender) && isPlausible(vote.getCandidateTerm());
+            case InstallSnapshotRequestProto snapshot ->
+                mayLead(snapshot.getServerRequest(), sender) && isPlausible(snapshot.getLeaderTerm());
             case StartLeaderElectionRequestProto election -> mayLead(election.getServerRequest(), sender);
             case TransferLeadershipRequestProto transfer ->
                 !filter.excludedLeaders().contains(sender)
@@ -144,12 +147,16 @@ public final class RaftSenderInterceptor implements ServerInterceptor {
                     .takeWhile(entry -> !isFalseConfiguration(entry, append.getServerRequest()))
                     .toList();
             if (!allowed.isEmpty() && allowed.size() < append.getEntriesCount()) {
-                return (Q) append.toBuilder().clearEntries().addAllEntries(allowed).build();
+                return (Q)
+                        append.toBuilder().clearEntries().addAllEntries(allowed).build();
             }
         }
         return message instanceof InstallSnapshotRequestProto snapshot
-                        && isFalseConfiguration(snapshot.getLastRaftConfigurationLogEntryProto(), snapshot.getServerRequest())
-                ? (Q) snapshot.toBuilder().clearLastRaftConfigurationLogEntryProto().build()
+                        && isFalseConfiguration(
+                                snapshot.getLastRaftConfigurationLogEntryProto(), snapshot.getServerRequest())
+                ? (Q) snapshot.toBuilder()
+                        .clearLastRaftConfigurationLogEntryProto()
+                        .build()
                 : message;
     }
 

@@ -1,5 +1,4 @@
 package org.chancery.ledger.raft.group;
-import org.chancery.ledger.raft.consortium.ConsortiumFilter;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.time.Clock;
 import java.util.List;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.raft.consortium.ConsortiumFilter;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.RaftGroupStorage;
 import org.chancery.ledger.raft.storage.VoterDirectory;
@@ -29,7 +29,7 @@ public final class ForkRecovery {
         GroupTopology topology = GroupTopology.of(config);
         VoterDirectory voter = topology.localVoters().getFirst().directory();
         if (!ConsortiumFilter.hasFoundFork(voter)) {
-throw new LedgerException.Unavailable(
+            throw new LedgerException.Unavailable(
                     "This node has found no fork, so it must keep its history. Nothing was changed");
         }
         Path data = config.data();

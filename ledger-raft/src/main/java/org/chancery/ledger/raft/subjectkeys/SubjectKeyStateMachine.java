@@ -138,7 +138,8 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
             SubjectKeyChange change =
                     SubjectKeyChange.decode(entry.getStateMachineLogEntry().getLogData());
             boolean allowed = switch (change) {
-                case SubjectKeyChange.Create(var keys) -> keys.values().stream().allMatch(key -> key.length == SubjectKeyChange.KEY_BYTES);
+                case SubjectKeyChange.Create(var keys) ->
+                    keys.values().stream().allMatch(key -> key.length == SubjectKeyChange.KEY_BYTES);
                 case SubjectKeyChange.Erase(String subject) -> awaitDecision(subject);
                 case SubjectKeyChange.RollSegment _ -> true;
             };
@@ -235,7 +236,7 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
             try {
                 SubjectKeyTable copy = SubjectKeyTransfer.fetch(peers, leader.getId());
                 requirePlausible(copy.applied());
- if (policy.isActive() && !table.isKeptBy(copy, policy::allows)) {
+                if (policy.isActive() && !table.isKeptBy(copy, policy::allows)) {
                     throw new IOException("the leader's table drops or changes keys without an erasure in the ledger");
                 }
                 table.replaceWith(copy);

@@ -38,18 +38,21 @@ class ConsortiumPanel extends Div {
                 "ledger.member",
                 "ledger.member.departments",
                 "ledger.member.services",
-                
                 "ledger.member.state");
         for (MemberRoster.Member member : roster.members()) {
             boolean isExcluded =
                     !Collections.disjoint(excluded, member.nodeKeys().keySet());
             members.addRow(
-                    new Div(new Div(member.name()), new Div(Widgets.muted(member.host() + " · " + String.join(", ", new TreeSet<>(member.nodeKeys().keySet()))))),
+                    new Div(
+                            new Div(member.name()),
+                            new Div(Widgets.muted(member.host() + " · "
+                                    + String.join(
+                                            ", ",
+                                            new TreeSet<>(member.nodeKeys().keySet()))))),
                     listing(member.departments().stream().map(code -> Widgets.departmentName(this, code))),
                     member.equals(roster.portal())
                             ? new Span(getTranslation("ledger.member.services.rest"))
                             : listing(member.services().stream().map(serviceTitles)),
-                    
                     new Span(getTranslation(isExcluded ? "ledger.member.excluded" : "ledger.member.active")));
         }
         add(

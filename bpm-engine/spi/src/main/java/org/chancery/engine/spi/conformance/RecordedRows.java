@@ -1,9 +1,9 @@
 package org.chancery.engine.spi.conformance;
-import org.chancery.ledger.Violation;
 
 import java.util.List;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.MemberScope;
+import org.chancery.ledger.Violation;
 
 /** A record that an organisation has executed on a shared ledger, with the rows before and after it. It is untrusted input. */
 public interface RecordedRows {
@@ -35,7 +35,8 @@ public interface RecordedRows {
      */
     default void requireWriter(ParsedTransition event, String store, String custodian) throws InvalidRecordException {
         if (!executor().ownsDepartment(custodian)) {
-            requireApproved("writer " + store + " " + find("CH_CASE", caseNumber(event)).row().text("SERVICE_"));
+            requireApproved("writer " + store + " "
+                    + find("CH_CASE", caseNumber(event)).row().text("SERVICE_"));
         }
     }
 }

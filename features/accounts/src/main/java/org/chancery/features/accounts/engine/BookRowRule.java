@@ -1,10 +1,10 @@
 package org.chancery.features.accounts.engine;
-import java.util.HashSet;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,7 +60,10 @@ record BookRowRule(RecordedRows record) {
                 requireCustodian(event.text("book"));
             }
             if (TRANSFER_EVENTS.contains(event.type()) || event.type().matches(OTHER_STEP_EVENTS)) {
-                record.requireWriter(event, event.text("book") + Book.SUFFIX, bookOf(event.text("book")).custodian());
+                record.requireWriter(
+                        event,
+                        event.text("book") + Book.SUFFIX,
+                        bookOf(event.text("book")).custodian());
             }
             if (TRANSFER_EVENTS.contains(event.type())) {
                 stated.add(toStated(event, event.members()));

@@ -1,5 +1,4 @@
 package org.chancery.features.accounts.engine;
-import org.chancery.features.accounts.PaymentService;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -7,6 +6,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.conformance.RecordedStep;
+import org.chancery.features.accounts.PaymentService;
 import org.chancery.features.accounts.bank.BankCharacterSet;
 import org.chancery.features.accounts.bank.BankParty;
 import org.chancery.features.registers.engine.RegisterReader;

@@ -1,12 +1,6 @@
 package org.chancery.features.exchange.engine;
-import org.chancery.engine.spi.conformance.RecordedRows;
-import org.chancery.features.exchange.Endpoint;
-import org.chancery.engine.spi.conformance.RowChange;
-import org.chancery.engine.api.json.JsonCodec;
-import org.chancery.engine.spi.conformance.RowRuleExtension;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
+
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
-import org.chancery.ledger.Violation.Rule;
 
 import java.sql.Connection;
 import java.time.LocalDate;
@@ -15,7 +9,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.disclosure.GrantExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.module.ModuleContext;
@@ -24,14 +23,21 @@ import org.chancery.engine.spi.scenario.ScenarioExtension;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.features.exchange.ConnectorService;
+import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.EndpointService;
 import org.chancery.features.exchange.ExchangeAuditService;
 import org.chancery.features.exchange.OfferService;
 import org.chancery.features.exchange.conformance.ExchangeConformance;
+import org.chancery.ledger.Violation.Rule;
 
 /** Connects connectors, offers and endpoints to the engine. */
 public final class ExchangeModule
-        implements ServiceExtension, RowRuleExtension, DeploymentExtension, TemplateExtension, ScenarioExtension, GrantExtension {
+        implements ServiceExtension,
+                RowRuleExtension,
+                DeploymentExtension,
+                TemplateExtension,
+                ScenarioExtension,
+                GrantExtension {
 
     private static final String DEMO_ROWS = ".rows.json";
 
@@ -141,7 +147,8 @@ public final class ExchangeModule
             }
         }
         for (RowChange policy : record.changes("CH_PEER_POLICY")) {
-            RowChange.Row endpoint = record.find("CH_ENDPOINT", policy.row().text("NAME_")).row();
+            RowChange.Row endpoint =
+                    record.find("CH_ENDPOINT", policy.row().text("NAME_")).row();
             require(
                     policy.isInsert()
                             && JsonCodec.read(endpoint.text("ACTIVE_"), Endpoint.class)

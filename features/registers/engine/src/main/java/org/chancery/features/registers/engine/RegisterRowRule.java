@@ -39,7 +39,8 @@ record RegisterRowRule(RecordedRows record) {
         for (ParsedTransition event : record.events()) {
             String register = event.text("register");
             if (event.type().matches("entry-(written|held)|document-issued")) {
-                record.requireWriter(event, register + ".register", declarationOf(register).custodian());
+                record.requireWriter(
+                        event, register + ".register", declarationOf(register).custodian());
             }
             switch (event.type()) {
                 case "entry-written" -> stated.add(Written.of(register, event.members()));
