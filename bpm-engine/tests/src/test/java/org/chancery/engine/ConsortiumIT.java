@@ -753,7 +753,7 @@ class ConsortiumIT {
         enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
         String number = apply("a");
 
-        // The honest voters never store a configuration without one of them, so they go on under another leader.
+        // The honest voters never store a configuration without one of them, and go on once the liar is shut out.
         RaftVoter liar = raft(LIAR);
         List<RaftPeer> withoutPortal = liar.membership().others("voter-1");
         Thread attempt = Thread.ofPlatform().daemon().start(() -> {
@@ -763,11 +763,9 @@ class ConsortiumIT {
                 // as expected
             }
         });
-        await(
-                "another leader",
-                () -> HONEST.stream()
-                        .anyMatch(node -> raft(node).ledger().getInfo().isLeaderReady()));
-        attempt.interrupt();
+        await("the attempt", () -> !liar.ledger().getRaftConf().getPreviousPeers().isEmpty());
+        attempt.join(Duration.ofSeconds(3));
+        nodes.remove(LIAR).stop();
         lead(PORTAL);
         assertThat(HONEST)
                 .allSatisfy(node -> assertThat(raft(node).ledger().getRaftConf().getCurrentPeers())
@@ -790,8 +788,6 @@ class ConsortiumIT {
                 "three voters",
                 () -> HONEST.stream()
                         .allMatch(node -> raft(node).currentVoters().size() == 3));
-        nodes.remove(LIAR).stop();
-
         enrol(writeRoster(4, text -> text.substring(0, text.indexOf("member police")), HONEST));
         complete(MARKET, AMR_LI, number, GRANT);
         complete(REVENUE, TAX_ZHAO, number, Map.of("quota", 3));

@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import org.chancery.engine.spi.conformance.RecordedRows;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -11,11 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.StoredVariable;
-import org.chancery.engine.conformance.ModelElement;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
@@ -24,7 +23,6 @@ import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.Violation.Rule;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the variables and personal fields of one case with the record's events. It also keeps the case's owner from
@@ -193,13 +191,6 @@ final class CaseValueRules {
      * model to set a name that a guest has set: the completed task's form, a mapping, or the step that is running.
      */
     private void checkAnswers() throws InvalidRecordException {
-        boolean byGuest = record.signature(MemberSignature.Role.USER).isPresent()
-                && record.signature(MemberSignature.Role.EXECUTOR).isPresent();
-        int firstStep = record.firstStep();
-        Set<String> allowed = new HashSet<>();
-        for (int number : record.decisions()) {
-            allowed.addAll(findEditableFields(record.transitions().get(number)));
-        }
         Set<String> supplied = new HashSet<>();
         for (ParsedTransition event : record.transitions()) {
             if (event.type().matches("started|passed|completed")) {
@@ -208,72 +199,88 @@ final class CaseValueRules {
                 supplied.addAll(List.of("promisedDue", "statutoryDue"));
             }
         }
-        for (int number = 0; number < record.transitions().size(); number++) {
-            ParsedTransition event = record.transitions().get(number);
-            if (!isOwn(event, "entered") && !isOwn(event, "variable")
-                    || event.type().equals("variable") && !event.text("mapping").isEmpty()) {
+        Set<String> earlier = new HashSet<>();
+        for (Assignment value : Assignment.listIn(record, file.rows())) {
+            if (!value.number().equals(file.number()) || value.byGuest()) {
+                earlier.add(value.key(ANSWER));
                 continue;
             }
-            boolean submitted = number < firstStep || event.type().equals("entered");
-            for (String name : namesIn(event)) {
-                String key = file.number() + " " + name;
-                if (byGuest && submitted && isSubmission()) {
-                    file.rows().remember(ANSWER + key);
-                    continue;
-                }
-                boolean hasSource = !byGuest && submitted && allowed.contains(name)
-                        || event.type().equals("variable") && supplied.contains(name);
-                require(
-                        hasSource || !file.rows().remembers(ANSWER + key),
-                        Rule.AUTHORITY,
-                        "it replaces another organisation's answer " + name);
-                // Another organisation may have approved the owner's own values.
-                require(
-                        hasSource
-                                || name.equals("nrOfInstances") // of another loop
-                                || !byGuest && submitted && record.has("request-closed")
-                                || file.rows().find("CH_CASE", file.number()).isInsert()
-                                || !file.rows().remembers(VALUE + key),
-                        Rule.AUTHORITY,
-                        "no form or step changes " + name);
-                file.rows().remember(VALUE + key);
-            }
+            String name = value.name();
+            boolean ownForm = value.submitted() && !isByGuest(record);
+            boolean hasSource = ownForm && isInCompletedForm(name) || !value.personal() && supplied.contains(name);
+            Predicate<String> known = key -> earlier.contains(key) || file.rows().remembers(key);
+            require(
+                    hasSource || !known.test(value.key(ANSWER)),
+                    Rule.AUTHORITY,
+                    "it replaces another organisation's answer " + name);
+            // Another organisation may have approved the owner's own values.
+            require(
+                    hasSource
+                            || name.equals("nrOfInstances") // of another loop
+                            || ownForm && record.has("request-closed")
+                            || file.rows().find("CH_CASE", file.number()).isInsert()
+                            || !known.test(value.key(VALUE)),
+                    Rule.AUTHORITY,
+                    "no form or step changes " + name);
+            earlier.add(value.key(VALUE));
         }
     }
 
-    /** The guest's organisation compares no values for other commands. */
-    private boolean isSubmission() {
-        return !record.decisions().isEmpty()
-                || file.rows().find("CH_CASE", file.number()).isInsert()
-                || record.has("request-closed");
+    private boolean isInCompletedForm(String name) {
+        return record.decisions().stream()
+                .map(record.transitions()::get)
+                .anyMatch(completion -> file.findElement(completion)
+                        .filter(task -> index.isEditable(completion.text("form"), task.form(), name))
+                        .isPresent());
     }
 
-    private static List<String> namesIn(ParsedTransition event) {
-        return Stream.of("set", "facts")
-                .flatMap(member -> event.members().path(member).propertyNames().stream())
-                .map(name -> name.replaceFirst("\\[\\d+]$", ""))
-                .toList();
+    /** Returns what later records must know about the names that this one sets. Replay needs it too, but checks nothing. */
+    static Stream<String> factsOf(OpenedRecord record, RecordedRows rows) {
+        return Assignment.listIn(record, rows).stream().map(value -> value.key(value.byGuest() ? ANSWER : VALUE));
     }
 
-    /** Returns nothing unless the event names the deployed form of its task. */
-    private List<String> findEditableFields(ParsedTransition completion) {
-        return index
-                .findFile(completion.text("form"))
-                .map(JsonCodec::parse)
-                .filter(form -> file.findElement(completion)
-                        .map(ModelElement::form)
-                        .equals(Optional.of(form.path("id").asString(""))))
-                .stream()
-                .flatMap(CaseValueRules::components)
-                .filter(field -> !field.path("readonly").asBoolean(false)
-                        && !field.path("disabled").asBoolean(false))
-                .map(field -> field.path("key").asString(field.path("path").asString("")))
-                .toList();
+    private static boolean isByGuest(OpenedRecord record) {
+        return record.signature(MemberSignature.Role.USER).isPresent()
+                && record.signature(MemberSignature.Role.EXECUTOR).isPresent();
     }
 
-    private static Stream<JsonNode> components(JsonNode parent) {
-        return parent.path("components")
-                .valueStream()
-                .flatMap(child -> Stream.concat(Stream.of(child), components(child)));
+    /**
+     * A value that no mapping computes.
+     *
+     * @param number that of its case
+     * @param submitted whether it has come with the command, before any step
+     * @param byGuest whether another organisation has compared it with its user's form
+     */
+    private record Assignment(String number, String name, boolean personal, boolean submitted, boolean byGuest) {
+
+        static List<Assignment> listIn(OpenedRecord record, RecordedRows rows) {
+            List<Assignment> values = new ArrayList<>();
+            String guestsCase = record.part().cases().stream()
+                    .findFirst()
+                    .filter(number -> isByGuest(record)
+                            && (!record.decisions().isEmpty()
+                                    || rows.find("CH_CASE", number).isInsert()
+                                    || record.has("request-closed")))
+                    .orElse("-");
+            int firstStep = record.firstStep();
+            for (int position = 0; position < record.transitions().size(); position++) {
+                ParsedTransition event = record.transitions().get(position);
+                boolean personal = event.type().equals("entered");
+                boolean submitted = personal || position < firstStep;
+                if (personal || event.type().equals("variable") && event.text("mapping").isEmpty()) {
+                    String number = rows.caseNumber(event);
+                    boolean compared = submitted && number.equals(guestsCase);
+Stream.of("set", "facts")
+                            .flatMap(member -> event.members().path(member).propertyNames().stream())
+                            .map(name -> name.replaceFirst("\\[\\d+]$", ""))
+                            .forEach(name -> values.add(new Assignment(number, name, personal, submitted, compared)));
+                }
+            }
+            return values;
+        }
+
+        String key(String kind) {
+            return kind + number + " " + name;
+        }
     }
 }

@@ -1,4 +1,14 @@
 package org.chancery.engine.validation;
+import java.util.stream.Stream;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.model.FormIncludes;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.ledger.Sha256;
+import java.nio.charset.StandardCharsets;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +21,7 @@ final class RecordIndex {
 
     private static final String SALT = "salt ";
     private static final String FILE = "file ";
+    private static final String FIELD = "field ";
 
     private final ValidatorStateFile state;
 
@@ -20,13 +31,39 @@ final class RecordIndex {
 
     void add(OpenedRecord record) {
         newSalts(record).forEach((number, salt) -> state.put(SALT + number, salt));
-        record.images("ACT_GE_BYTEARRAY")
-                .filter(row -> row.value("DEPLOYMENT_ID_") != null)
-                .forEach(row -> {
-                    if (row.value("BYTES_") instanceof byte[] file) {
-                        state.put(FILE + RecordDigests.hash(file), file);
-                    }
-                });
+        Map<String, String> forms = new HashMap<>();
+        for (RowImage row : record.images("ACT_GE_BYTEARRAY").toList()) {
+            if (row.value("DEPLOYMENT_ID_") != null && row.value("BYTES_") instanceof byte[] file) {
+                state.put(FILE + RecordDigests.hash(file), file);
+                if (row.value("NAME_") instanceof String name && name.endsWith(".form")) {
+                    forms.put(name, new String(file, StandardCharsets.UTF_8));
+                }
+            }
+        }
+        forms.values().forEach(form -> addFields(form, FormIncludes.of(ModelFiles.of(forms))));
+    }
+
+    private void addFields(String text, FormIncludes includes) {
+        try {
+            JsonNode form = JsonCodec.parse(includes.resolve(text));
+            String prefix = FIELD + Sha256.base64Url(text) + " " + form.path("id").asString("") + " ";
+            components(form)
+                    .filter(field -> !field.path("readonly").asBoolean(false) && !field.path("disabled").asBoolean(false))
+                    .forEach(field -> state.add(prefix + field.path("key").asString(field.path("path").asString(""))));
+        } catch (JacksonException | EngineException unusable) {
+            // No task can have this form.
+        }
+    }
+
+    private static Stream<JsonNode> components(JsonNode parent) {
+        return parent.path("components")
+                .valueStream()
+                .flatMap(child -> Stream.concat(Stream.of(child), components(child)));
+    }
+
+    /** Returns whether a deployed form with this hash and id lets its user change the field. */
+    boolean isEditable(String formHash, String formId, String field) {
+        return state.contains(FIELD + formHash + " " + formId + " " + field);
     }
 
     Optional<byte[]> findFile(String hash) {

@@ -53,7 +53,6 @@ final class RowValidator implements RecordedRows {
     private final ValidatorStateFile state;
     private final MemberRoster roster;
     private final Map<String, List<RowChangeSet.Entry>> changed;
-    private final Set<String> remembered = new HashSet<>();
     private final Map<String, String> caseNumbers = new HashMap<>();
     private final Leaf leaf;
     private final OpenedRecord record;
@@ -121,13 +120,9 @@ final class RowValidator implements RecordedRows {
         return owners.findCase(number).filter(owners::isExecutor).isPresent();
     }
 
-    /** Notes a fact for later records, if this one is stored. */
-    void remember(String fact) {
-        remembered.add(fact);
-    }
-
+    /** Returns whether an earlier record has one of the {@linkplain CaseValueRules#factsOf facts}. */
     boolean remembers(String fact) {
-        return remembered.contains(fact) || state.contains(fact);
+        return state.contains(fact);
     }
 
     /** Returns the numbers of the cases that the record repairs with the others' approval. */
@@ -333,7 +328,7 @@ final class RowValidator implements RecordedRows {
                                 && INDEXED_HISTORY.contains(row.table().name()))
                         .forEach(row -> state.put(
                                 HISTORY + row.table().name() + row.key()[0], root.getBytes(StandardCharsets.UTF_8))));
-        remembered.forEach(state::add);
+        CaseValueRules.factsOf(record, this).forEach(state::add);
         keys.store();
         owners.store();
         rows.store(leaf.index());

@@ -302,7 +302,7 @@ class RecordValidatorTest {
     void ownerCannotReplaceAnotherOrganisationsAnswer() {
         complete(AMR_LI, ASK_FOR_MORE);
         member.follow();
-
+        member.forgetState();
         assertRejected(
                 unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"type\":\"variable\"}"),
                 Rule.AUTHORITY,
@@ -338,8 +338,8 @@ class RecordValidatorTest {
     void leaderCannotSpoilARecordAndBlameItsExecutor() {
         ForgedRecord honest = reopen(signedByMarket(decision));
         for (ForgedRecord spoilt : List.of(
-                honest.replace("\"published\":\\[]", "\"published\":[{\"type\":\"x\"}]"),
-                honest.replace("\"kind\":\"business\"", "\"kind\":\"technical\""))) {
+                honest.replaceInLeaf("\"published\":\\[]", "\"published\":[{\"type\":\"x\"}]"),
+                honest.replaceInLeaf("\"kind\":\"business\"", "\"kind\":\"technical\""))) {
             assertThat(member.precheck(spoilt.entry())).hasValueSatisfying(violation -> {
                 assertThat(violation.rule()).isEqualTo(Rule.SIGNATURE);
                 assertThat(violation.executor()).isEmpty();

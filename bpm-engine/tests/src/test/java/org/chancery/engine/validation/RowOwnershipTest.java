@@ -292,7 +292,7 @@ class RowOwnershipTest {
 
     @Test
     void recordCannotNameASchemaThatStopsTheOthersEngines() {
-        ForgedRecord unknown = blank.replace("\"kind\":\"\\w+\"", "\"kind\":\"schema\"");
+        ForgedRecord unknown = blank.replaceInLeaf("\"kind\":\"\\w+\"", "\"kind\":\"schema\"");
         for (String event : List.of("{\"module\":\"none\",\"type\":\"x\"}", "{\"modules\":[{}],\"type\":\"x\"}")) {
             assertThat(member.validate(member.sign(unknown.withEvent(event), LIAR)))
                     .map(Violation::rule)
