@@ -264,8 +264,9 @@ final class CaseReplayer {
                 .isPresent();
     }
 
-    /** Returns what the current record has set without a reason. */
+    /** Returns what the current record has set without a reason. Call it after its last step. */
     List<String> unexplained() {
+        variables.dropInputs();
         return recordState.unexplained;
     }
 

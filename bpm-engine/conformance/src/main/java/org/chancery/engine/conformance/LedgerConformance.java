@@ -205,11 +205,9 @@ public final class LedgerConformance {
                 modules.add(step, ModuleChecker.CASE_ENDED, Optional.empty(), "", uncheckable);
             }
         }
+        affected.values().forEach(tracker -> unexplained.addAll(tracker.replay().unexplained()));
         found.addAll(modules.endRecord(entry.leaf()));
-        affected.values().forEach(tracker -> {
-            found.addAll(tracker.endEntry());
-            unexplained.addAll(tracker.replay().unexplained());
-        });
+        affected.values().forEach(tracker -> found.addAll(tracker.endEntry()));
         return found;
     }
 

@@ -80,7 +80,7 @@ final class VariableChecker {
     }
 
     /** Only a conditional event can interrupt an activity between its input parameters and its start. */
-    private void dropInputs() {
+    void dropInputs() {
         boolean interruptible = lastStarted.stream()
                 .flatMap(activity -> activity.scope.model.nodes().values().stream())
                 .anyMatch(node -> node.isTriggeredBy(ProcessNode.Trigger.CONDITION));
@@ -290,7 +290,6 @@ final class VariableChecker {
     }
 
     void endOfRecord(RecordStep last) {
-        dropInputs();
         reportMissing(last);
         if (!formSubmitted) {
             unlessFormSubmitted.forEach(findings::add);
