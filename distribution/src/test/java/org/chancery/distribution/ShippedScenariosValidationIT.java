@@ -1,4 +1,5 @@
 package org.chancery.distribution;
+import java.util.function.Predicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,7 +54,8 @@ class ShippedScenariosValidationIT {
             ScenarioService.Report report = workbench.test(
                     pack,
                     Locale.ENGLISH,
-                    result -> ValidatingMember.findViolations(workbench.ledger(), directory, WITH_PORTAL)
+                    // The rules for another organisation's users differ from those for the executor's own.
+ result -> Stream.<Predicate<String>>of(WITH_PORTAL::contains, _ -> true).flatMap(withPortal -> ValidatingMember.findViolations(workbench.ledger(), directory, withPortal).stream())
                             .forEach(violation -> violations.add(result.file() + ", " + violation)));
 
             assertThat(report.results())
