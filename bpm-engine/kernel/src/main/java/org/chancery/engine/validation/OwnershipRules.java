@@ -74,6 +74,10 @@ final class OwnershipRules {
             case "service" ->
                 Optional.of(new RowOwner(
                         RowOwner.Type.SERVICE, value, row.table.name().equals("CH_CASE") ? (String) row.key[0] : ""));
+            case "definition" ->
+                rows.find(schema.tables().require("ACT_RE_PROCDEF"), value)
+                        .after()
+                        .map(definition -> new RowOwner(RowOwner.Type.SERVICE, definition.text("KEY_"), ""));
             case "department" -> Optional.of(RowOwner.department(value));
             case "member" -> Optional.of(new RowOwner(RowOwner.Type.MEMBER, value, ""));
             case "person" -> findPerson(value);
