@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import java.util.function.Predicate;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -39,6 +40,8 @@ final class CaseRowRules {
     /** The events that name the applicant of a case that someone else has opened. */
     private static final Set<String> OPENED_FOR = Set.of("filed-on-behalf", "reopened", "message-received");
 
+    static final String LOOP_BODY = "#multiInstanceBody";
+
     static final String OUTBOX = "message-outbox";
 
     private final OpenedRecord record;
@@ -65,7 +68,9 @@ final class CaseRowRules {
             String tag = event.text("instance");
             if (event.type().equals("started")) {
                 started.put(tag, event);
-            } else if (event.type().matches("completed|cancelled") && started.remove(tag) == null) {
+            } else if (event.type().matches("completed|cancelled")
+                    && (!tag.isEmpty() || event.text("element").equals(event.inherited("process"))) // or it never started
+                    && started.remove(tag) == null) {
                 ended.put(tag, event);
             }
         }
@@ -116,7 +121,7 @@ final class CaseRowRules {
         return findElement(event, event.text("element"));
     }
 
-    private Optional<ModelElement> findElement(ParsedTransition inProcess, String element) {
+    Optional<ModelElement> findElement(ParsedTransition inProcess, String element) {
         return models.findElement(inProcess.inherited("model"), inProcess.inherited("process"), element);
     }
 
@@ -253,11 +258,11 @@ final class CaseRowRules {
                     "it moves a token to another process");
             execution
                     .before()
-                    .filter(CaseRowRules::isToken)
+                    .filter(this::isToken)
                     .ifPresent(row -> before.put(tagOf(row), row.text("ACT_ID_")));
             execution
                     .after()
-                    .filter(CaseRowRules::isToken)
+                    .filter(this::isToken)
                     .ifPresent(row -> after.put(tagOf(row), row.text("ACT_ID_")));
         }
         for (Map.Entry<String, String> token : after.entrySet()) {
@@ -274,9 +279,17 @@ final class CaseRowRules {
         }
     }
 
-    private static boolean isToken(RowChange.Row execution) {
+    /** The executions of a subprocess outlive it while it can be compensated. The steps within it are checked. */
+    private boolean isToken(RowChange.Row execution) {
         return !execution.text("ACT_ID_").isEmpty()
-                && execution.text("ACT_INST_ID_").startsWith(execution.text("ACT_ID_") + ":");
+                && execution.text("ACT_INST_ID_").startsWith(execution.text("ACT_ID_") + ":")
+                && !execution.text("ACT_ID_").endsWith(LOOP_BODY)
+                && !Boolean.TRUE.equals(execution.get("IS_EVENT_SCOPE_"))
+                && !isElement(execution.text("ACT_ID_"), ModelElement::isSubprocess);
+    }
+
+    private boolean isElement(String id, Predicate<ModelElement> test) {
+        return events.stream().anyMatch(event -> findElement(event, id).filter(test).isPresent());
     }
 
     /** The checker rejects a timer that fires early, whatever its row says. */
@@ -291,11 +304,8 @@ final class CaseRowRules {
             if (job.isInsert()) {
                 inserted.add(element);
                 require(
-                        events.stream()
-                                        .anyMatch(event -> findElement(event, element)
-                                                .filter(ModelElement::isTimer)
-                                                .isPresent())
-                                || events.isEmpty(),
+                        isElement(element, found -> found.isTimer() || found.isSubprocess())
+|| events.isEmpty(),
                         Rule.ROWS,
                         "it sets a timer that its model does not have");
             }

@@ -31,6 +31,7 @@ import org.chancery.ledger.Violation.Rule;
 final class CaseValueRules {
     private static final String ANSWER = "answer ";
     private static final String VALUE = "value ";
+    private static final String ANY = "*";
     /** The engine derives these from the position of an instance in its loop, and records no event for them. */
     private static final Set<String> LOOP_VARIABLES =
             Set.of("loopCounter", "nrOfActiveInstances", "nrOfCompletedInstances");
@@ -90,11 +91,18 @@ final class CaseValueRules {
 
     /** Screens read the history of an ended case, and the running rows of an open one. */
     private void checkVariables() throws InvalidRecordException {
+        // A subprocess that can be compensated leaves a copy of its variables behind.
+        for (RowChange variable : file.changes("ACT_RU_VARIABLE")) {
+            RowChange.Row row = variable.row();
+            if (variable.isDelete() && hasEnded(row)) {
+                state(row.text("NAME_"), toVariable(row.get("TYPE_"), row.get("TEXT_"), row.get("LONG_"))::equals);
+            }
+        }
         for (RowChange variable : file.changes("ACT_RU_VARIABLE")) {
             RowChange.Row row = variable.row();
             require(!variable.updates("NAME_", "PROC_INST_ID_"), Rule.ROWS, "it renames a variable");
             if (variable.isDelete()) {
-                require(file.has("passed|completed|cancelled"), Rule.ROWS, "it drops a variable without an event");
+                require(hasEnded(row) || file.has("passed|completed|cancelled"), Rule.ROWS, "it drops a variable without an event");
             } else if (variable.isInsert() || variable.updates("TYPE_", "TEXT_", "TEXT2_", "LONG_", "DOUBLE_")) {
                 requireStated(row.text("NAME_"), row.get("TYPE_"), row.get("TEXT_"), row.get("LONG_"));
             }
@@ -148,10 +156,13 @@ final class CaseValueRules {
         return value;
     }
 
+    private boolean hasEnded(RowChange.Row variable) {
+        return file.rows().find("ACT_RU_EXECUTION", variable.text("EXECUTION_ID_")).isDelete();
+    }
+
     private boolean isLoopElement(String name) {
         return record.transitions().stream()
-                .filter(event -> event.members().has("index"))
-                .flatMap(event -> file.findElement(event).stream())
+                .flatMap(event -> file.findElement(event, event.text("element").replace(CaseRowRules.LOOP_BODY, "")).stream())
                 .anyMatch(element -> element.loopVariable().equals(name));
     }
 
@@ -194,7 +205,7 @@ final class CaseValueRules {
         Set<String> supplied = new HashSet<>();
         for (ParsedTransition event : record.transitions()) {
             if (event.type().matches("started|passed|completed")) {
-                file.findElement(event).ifPresent(element -> supplied.addAll(element.suppliedNames()));
+                file.findElement(event).ifPresent(element -> { supplied.addAll(element.suppliedNames()); if (element.setsAnything()) { supplied.add(ANY); } });
             } else if (event.type().equals("deadlines")) {
                 supplied.addAll(List.of("promisedDue", "statutoryDue"));
             }
@@ -217,6 +228,7 @@ final class CaseValueRules {
             require(
                     hasSource
                             || name.equals("nrOfInstances") // of another loop
+ || supplied.contains(ANY)
                             || ownForm && record.has("request-closed")
                             || file.rows().find("CH_CASE", file.number()).isInsert()
                             || !known.test(value.key(VALUE)),
