@@ -1,4 +1,7 @@
 package org.chancery.ledger.raft.consortium;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -42,6 +45,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
     private static final int SAVE_INTERVAL = 1_000;
 
     private static final int MAX_DETAIL_LENGTH = 500;
+    private static final Duration SIBLING_TIMEOUT = Duration.ofSeconds(1);
 
     private final String origin;
     private final LogStore store;
@@ -55,6 +59,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
 
     private volatile Optional<MemberRoster> roster = Optional.empty();
     private Optional<EntryValidator> validator = Optional.empty();
+    private volatile Supplier<Optional<LogStore>> sibling = Optional::empty;
     private long nextSave;
     private boolean closed;
 
@@ -69,6 +74,15 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
                     store.leaf(store.find(RosterRecord.id(number)).orElseThrow().index());
             roster = RosterRecord.parse(leaf).map(SignedRoster::roster);
         }
+    }
+
+    /**
+     * Makes this voter accept what another voter of this process has, because the same code would decide the same.
+     *
+     * @param store returns that voter's store while it runs
+     */
+    public void setSibling(Supplier<Optional<LogStore>> store) {
+        sibling = store;
     }
 
     public Optional<MemberRoster> roster() {
@@ -139,7 +153,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
     }
 
     /**
-     * Checks an entry that this voter is about to propose; see {@link EntryValidator#precheck}.
+     * Checks an entry that this voter is about to propose; see {@link EntryValidator#precheck}. A sole organisation has nobody who could frame it.
      *
      * @throws LedgerException.Invalid if it must not be proposed
      */
@@ -152,7 +166,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
             Leaf candidate = new Leaf(store.size(), term, entry.id(), entry.publicPart(), entry.privatePart());
             violation = RosterRecord.isReserved(entry.id())
                     ? Optional.of(new Violation(Rule.ROSTER, "its id is reserved for a roster"))
-                    : currentValidator().precheck(candidate);
+                    : isShared() ? currentValidator().precheck(candidate) : Optional.empty();
         }
         if (violation.isPresent()) {
             throw new LedgerException.Invalid(sanitize(violation.get()));
@@ -217,11 +231,26 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         }
         Optional<Violation> violation = RosterRecord.isReserved(candidate.id())
                 ? changeRoster(candidate)
-                : roster.flatMap(_ -> currentValidator().validate(candidate));
+                : roster.filter(_ -> !isAcceptedBySibling(candidate)).flatMap(_ -> currentValidator().validate(candidate));
         if (violation.isEmpty()) {
             accepted.add(candidate);
         }
         return violation;
+    }
+
+    private boolean isAcceptedBySibling(Leaf candidate) {
+        long deadline = System.nanoTime() + SIBLING_TIMEOUT.toNanos();
+        try {
+            for (Optional<LogStore> other = sibling.get(); other.isPresent(); other = sibling.get()) {
+                if (other.get().size() > candidate.index() || System.nanoTime() - deadline > 0) {
+                    return other.get().find(candidate.id()).filter(leaf -> leaf.index() == candidate.index()).isPresent();
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+            }
+        } catch (LedgerException stopping) {
+            // This voter decides by itself.
+        }
+        return false;
     }
 
     private Optional<Violation> changeRoster(Leaf candidate) {

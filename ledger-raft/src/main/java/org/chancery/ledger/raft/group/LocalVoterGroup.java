@@ -369,6 +369,9 @@ public final class LocalVoterGroup implements AutoCloseable {
         try {
             slot.markStarted(new VoterLauncher(slot, membership, settings, topology.nodes())
                     .run(store, established, keys, witnesses, clock));
+            if (slot != first()) {
+                slot.requireRunning().consortium().setSibling(() -> first().running().map(engine -> engine.main().store()));
+            }
         } catch (LedgerException e) {
             slot.markFailed(e);
             throw e;
