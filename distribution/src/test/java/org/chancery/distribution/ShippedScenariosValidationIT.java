@@ -1,5 +1,4 @@
 package org.chancery.distribution;
-import java.util.function.Predicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.model.ModelFiles;
@@ -55,7 +55,9 @@ class ShippedScenariosValidationIT {
                     pack,
                     Locale.ENGLISH,
                     // The rules for another organisation's users differ from those for the executor's own.
- result -> Stream.<Predicate<String>>of(WITH_PORTAL::contains, _ -> true).flatMap(withPortal -> ValidatingMember.findViolations(workbench.ledger(), directory, withPortal).stream())
+                    result -> Stream.<Predicate<String>>of(WITH_PORTAL::contains, _ -> true)
+                            .flatMap(withPortal ->
+                                    ValidatingMember.findViolations(workbench.ledger(), directory, withPortal).stream())
                             .forEach(violation -> violations.add(result.file() + ", " + violation)));
 
             assertThat(report.results())

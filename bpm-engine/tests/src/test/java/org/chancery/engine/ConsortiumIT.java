@@ -763,7 +763,9 @@ class ConsortiumIT {
                 // as expected
             }
         });
-        await("the attempt", () -> !liar.ledger().getRaftConf().getPreviousPeers().isEmpty());
+        await(
+                "the attempt",
+                () -> !liar.ledger().getRaftConf().getPreviousPeers().isEmpty());
         attempt.join(Duration.ofSeconds(3));
         nodes.remove(LIAR).stop();
         lead(PORTAL);

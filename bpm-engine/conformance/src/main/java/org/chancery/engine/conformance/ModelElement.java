@@ -1,7 +1,7 @@
 package org.chancery.engine.conformance;
+
 import java.util.HashSet;
 import java.util.List;
-
 import java.util.Set;
 
 /**
@@ -16,8 +16,8 @@ import java.util.Set;
 public record ModelElement(
         boolean isUserTask,
         boolean isTimer,
- boolean isSubprocess,
- boolean setsAnything,
+        boolean isSubprocess,
+        boolean setsAnything,
         Set<String> groups,
         String form,
         String loopVariable,
@@ -33,8 +33,12 @@ public record ModelElement(
         return new ModelElement(
                 node.is(ProcessNode.Kind.USER),
                 node.isTriggeredBy(ProcessNode.Trigger.TIMER),
- node.is(ProcessNode.Kind.SUBPROCESS) || node.is(ProcessNode.Kind.EVENT_SUBPROCESS),
- model.sources().hasListeners() || node.handlerCall().filter(call -> call.properties().isEmpty() && !call.name().matches(TEMPLATES_WITHOUT_PROPERTIES)).isPresent(),
+                node.is(ProcessNode.Kind.SUBPROCESS) || node.is(ProcessNode.Kind.EVENT_SUBPROCESS),
+                model.sources().hasListeners()
+                        || node.handlerCall()
+                                .filter(call -> call.properties().isEmpty()
+                                        && !call.name().matches(TEMPLATES_WITHOUT_PROPERTIES))
+                                .isPresent(),
                 groups.stream().anyMatch(group -> group.contains("{")) ? Set.of() : groups,
                 node.assignment().form(),
                 node.multiInstance()
@@ -46,11 +50,13 @@ public record ModelElement(
     private static Set<String> findSuppliedNames(ProcessModel model, ProcessNode node) {
         Set<String> names = new HashSet<>(model.sources().supplied());
         names.add(node.decisionCall().result());
-        node.handlerCall().ifPresent(call -> call.properties().forEach((property, value) -> {
-            if (!property.matches(INPUT_PROPERTIES) || call.name().equals("findEntry") && property.endsWith("Values")) {
-                names.addAll(List.of(value.split("\\W+")));
-            }
-        }));
+        node.handlerCall()
+                .ifPresent(call -> call.properties().forEach((property, value) -> {
+                    if (!property.matches(INPUT_PROPERTIES)
+                            || call.name().equals("findEntry") && property.endsWith("Values")) {
+                        names.addAll(List.of(value.split("\\W+")));
+                    }
+                }));
         return names;
     }
 }

@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import java.util.function.Predicate;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
@@ -69,7 +69,8 @@ final class CaseRowRules {
             if (event.type().equals("started")) {
                 started.put(tag, event);
             } else if (event.type().matches("completed|cancelled")
-                    && (!tag.isEmpty() || event.text("element").equals(event.inherited("process"))) // or it never started
+                    && (!tag.isEmpty()
+                            || event.text("element").equals(event.inherited("process"))) // or it never started
                     && started.remove(tag) == null) {
                 ended.put(tag, event);
             }
@@ -256,14 +257,8 @@ final class CaseRowRules {
                     !execution.updates("PROC_INST_ID_", "PROC_DEF_ID_", "ROOT_PROC_INST_ID_", "BUSINESS_KEY_"),
                     Rule.ROWS,
                     "it moves a token to another process");
-            execution
-                    .before()
-                    .filter(this::isToken)
-                    .ifPresent(row -> before.put(tagOf(row), row.text("ACT_ID_")));
-            execution
-                    .after()
-                    .filter(this::isToken)
-                    .ifPresent(row -> after.put(tagOf(row), row.text("ACT_ID_")));
+            execution.before().filter(this::isToken).ifPresent(row -> before.put(tagOf(row), row.text("ACT_ID_")));
+            execution.after().filter(this::isToken).ifPresent(row -> after.put(tagOf(row), row.text("ACT_ID_")));
         }
         for (Map.Entry<String, String> token : after.entrySet()) {
             String element = Optional.ofNullable(started.get(token.getKey()))
@@ -289,7 +284,8 @@ final class CaseRowRules {
     }
 
     private boolean isElement(String id, Predicate<ModelElement> test) {
-        return events.stream().anyMatch(event -> findElement(event, id).filter(test).isPresent());
+        return events.stream()
+                .anyMatch(event -> findElement(event, id).filter(test).isPresent());
     }
 
     /** The checker rejects a timer that fires early, whatever its row says. */
@@ -304,8 +300,7 @@ final class CaseRowRules {
             if (job.isInsert()) {
                 inserted.add(element);
                 require(
-                        isElement(element, found -> found.isTimer() || found.isSubprocess())
-|| events.isEmpty(),
+                        isElement(element, found -> found.isTimer() || found.isSubprocess()) || events.isEmpty(),
                         Rule.ROWS,
                         "it sets a timer that its model does not have");
             }

@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.spi.conformance.RecordedRows;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -18,6 +17,7 @@ import org.chancery.engine.api.value.StoredVariable;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
 import org.chancery.engine.spi.conformance.RowChange;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.CommittedValue;
@@ -102,7 +102,10 @@ final class CaseValueRules {
             RowChange.Row row = variable.row();
             require(!variable.updates("NAME_", "PROC_INST_ID_"), Rule.ROWS, "it renames a variable");
             if (variable.isDelete()) {
-                require(hasEnded(row) || file.has("passed|completed|cancelled"), Rule.ROWS, "it drops a variable without an event");
+                require(
+                        hasEnded(row) || file.has("passed|completed|cancelled"),
+                        Rule.ROWS,
+                        "it drops a variable without an event");
             } else if (variable.isInsert() || variable.updates("TYPE_", "TEXT_", "TEXT2_", "LONG_", "DOUBLE_")) {
                 requireStated(row.text("NAME_"), row.get("TYPE_"), row.get("TEXT_"), row.get("LONG_"));
             }
@@ -157,12 +160,15 @@ final class CaseValueRules {
     }
 
     private boolean hasEnded(RowChange.Row variable) {
-        return file.rows().find("ACT_RU_EXECUTION", variable.text("EXECUTION_ID_")).isDelete();
+        return file.rows()
+                .find("ACT_RU_EXECUTION", variable.text("EXECUTION_ID_"))
+                .isDelete();
     }
 
     private boolean isLoopElement(String name) {
         return record.transitions().stream()
-                .flatMap(event -> file.findElement(event, event.text("element").replace(CaseRowRules.LOOP_BODY, "")).stream())
+                .flatMap(event ->
+                        file.findElement(event, event.text("element").replace(CaseRowRules.LOOP_BODY, "")).stream())
                 .anyMatch(element -> element.loopVariable().equals(name));
     }
 
@@ -205,7 +211,12 @@ final class CaseValueRules {
         Set<String> supplied = new HashSet<>();
         for (ParsedTransition event : record.transitions()) {
             if (event.type().matches("started|passed|completed")) {
-                file.findElement(event).ifPresent(element -> { supplied.addAll(element.suppliedNames()); if (element.setsAnything()) { supplied.add(ANY); } });
+                file.findElement(event).ifPresent(element -> {
+                    supplied.addAll(element.suppliedNames());
+                    if (element.setsAnything()) {
+                        supplied.add(ANY);
+                    }
+                });
             } else if (event.type().equals("deadlines")) {
                 supplied.addAll(List.of("promisedDue", "statutoryDue"));
             }
@@ -219,7 +230,8 @@ final class CaseValueRules {
             String name = value.name();
             boolean ownForm = value.submitted() && !isByGuest(record);
             boolean hasSource = ownForm && isInCompletedForm(name) || !value.personal() && supplied.contains(name);
-            Predicate<String> known = key -> earlier.contains(key) || file.rows().remembers(key);
+            Predicate<String> known =
+                    key -> earlier.contains(key) || file.rows().remembers(key);
             require(
                     hasSource || !known.test(value.key(ANSWER)),
                     Rule.AUTHORITY,
@@ -228,7 +240,7 @@ final class CaseValueRules {
             require(
                     hasSource
                             || name.equals("nrOfInstances") // of another loop
- || supplied.contains(ANY)
+                            || supplied.contains(ANY)
                             || ownForm && record.has("request-closed")
                             || file.rows().find("CH_CASE", file.number()).isInsert()
                             || !known.test(value.key(VALUE)),
@@ -279,10 +291,12 @@ final class CaseValueRules {
                 ParsedTransition event = record.transitions().get(position);
                 boolean personal = event.type().equals("entered");
                 boolean submitted = personal || position < firstStep;
-                if (personal || event.type().equals("variable") && event.text("mapping").isEmpty()) {
+                if (personal
+                        || event.type().equals("variable")
+                                && event.text("mapping").isEmpty()) {
                     String number = rows.caseNumber(event);
                     boolean compared = submitted && number.equals(guestsCase);
-Stream.of("set", "facts")
+                    Stream.of("set", "facts")
                             .flatMap(member -> event.members().path(member).propertyNames().stream())
                             .map(name -> name.replaceFirst("\\[\\d+]$", ""))
                             .forEach(name -> values.add(new Assignment(number, name, personal, submitted, compared)));

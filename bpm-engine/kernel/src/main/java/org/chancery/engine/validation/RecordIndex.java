@@ -1,20 +1,20 @@
 package org.chancery.engine.validation;
-import java.util.stream.Stream;
-import org.chancery.engine.api.json.JsonCodec;
-import org.chancery.engine.api.model.FormIncludes;
-import org.chancery.engine.rowimage.RowImage;
-import org.chancery.engine.api.EngineException;
-import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.ledger.Sha256;
-import java.nio.charset.StandardCharsets;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.model.FormIncludes;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.Sha256;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** What the rules must remember of earlier records: the salts of cases, and deployed files. */
 final class RecordIndex {
@@ -46,10 +46,13 @@ final class RecordIndex {
     private void addFields(String text, FormIncludes includes) {
         try {
             JsonNode form = JsonCodec.parse(includes.resolve(text));
-            String prefix = FIELD + Sha256.base64Url(text) + " " + form.path("id").asString("") + " ";
+            String prefix =
+                    FIELD + Sha256.base64Url(text) + " " + form.path("id").asString("") + " ";
             components(form)
-                    .filter(field -> !field.path("readonly").asBoolean(false) && !field.path("disabled").asBoolean(false))
-                    .forEach(field -> state.add(prefix + field.path("key").asString(field.path("path").asString(""))));
+                    .filter(field -> !field.path("readonly").asBoolean(false)
+                            && !field.path("disabled").asBoolean(false))
+                    .forEach(field -> state.add(prefix
+                            + field.path("key").asString(field.path("path").asString(""))));
         } catch (JacksonException | EngineException unusable) {
             // No task can have this form.
         }

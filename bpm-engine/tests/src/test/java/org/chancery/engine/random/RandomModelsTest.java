@@ -103,7 +103,8 @@ class RandomModelsTest {
             }
             oracle.assertSameHistory();
             // An administrator migrates only the cases of their own organisation.
-            failures.addAll(ValidatingMember.findViolations(office.ledger, directory, owned -> owned.matches("it|service:.*")));
+            failures.addAll(
+                    ValidatingMember.findViolations(office.ledger, directory, owned -> owned.matches("it|service:.*")));
             assertThat(office.node.integrity().check(Duration.ofMinutes(5)).hasDifferences())
                     .as("integrity alarm")
                     .isFalse();

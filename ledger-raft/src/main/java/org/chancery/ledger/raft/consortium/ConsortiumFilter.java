@@ -1,16 +1,16 @@
 package org.chancery.ledger.raft.consortium;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.TimeUnit;
-import java.time.Duration;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -231,7 +231,8 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         }
         Optional<Violation> violation = RosterRecord.isReserved(candidate.id())
                 ? changeRoster(candidate)
-                : roster.filter(_ -> !isAcceptedBySibling(candidate)).flatMap(_ -> currentValidator().validate(candidate));
+                : roster.filter(_ -> !isAcceptedBySibling(candidate))
+                        .flatMap(_ -> currentValidator().validate(candidate));
         if (violation.isEmpty()) {
             accepted.add(candidate);
         }
@@ -243,7 +244,10 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         try {
             for (Optional<LogStore> other = sibling.get(); other.isPresent(); other = sibling.get()) {
                 if (other.get().size() > candidate.index() || System.nanoTime() - deadline > 0) {
-                    return other.get().find(candidate.id()).filter(leaf -> leaf.index() == candidate.index()).isPresent();
+                    return other.get()
+                            .find(candidate.id())
+                            .filter(leaf -> leaf.index() == candidate.index())
+                            .isPresent();
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
             }

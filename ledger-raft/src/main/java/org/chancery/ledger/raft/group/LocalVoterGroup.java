@@ -370,7 +370,10 @@ public final class LocalVoterGroup implements AutoCloseable {
             slot.markStarted(new VoterLauncher(slot, membership, settings, topology.nodes())
                     .run(store, established, keys, witnesses, clock));
             if (slot != first()) {
-                slot.requireRunning().consortium().setSibling(() -> first().running().map(engine -> engine.main().store()));
+                slot.requireRunning()
+                        .consortium()
+                        .setSibling(() ->
+                                first().running().map(engine -> engine.main().store()));
             }
         } catch (LedgerException e) {
             slot.markFailed(e);
