@@ -1,4 +1,5 @@
 package org.chancery.engine;
+import org.chancery.ledger.raft.storage.DataFiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -340,6 +341,9 @@ class ConsortiumIT {
         // Three organisations take the liar's service away, and work goes on under the new roster.
         owner = MARKET;
         enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
+        nodes.remove(PORTAL).stop(); // and one of them rebuilds its validator's state under it
+        DataFiles.deleteRecursively(directory(PORTAL).resolve("voter-1/validator"));
+        start(PORTAL);
         assertThat(forwardAsLiar("tasks.claim", "voter-4", TAX_ZHAO, task)).contains("consortium.other-member");
         assertThat(forwardAsLiar("accounts.recover", "voter-4", "founder@example.org", "hash"))
                 .contains("consortium.other-member");

@@ -111,6 +111,8 @@ record CheckedRecord(long leaf, String kind, Instant time, String caseName, List
             boolean confidential = members.containsKey("commitment");
             if (confidential && complete) {
                 validateOpening(members);
+            } else if (!confidential && members.containsKey("published")) { // readers would take it for the events
+                throw new IllegalArgumentException("a public record has the member 'published'");
             }
             inflateTransitions(members);
             validateNumbers(members);

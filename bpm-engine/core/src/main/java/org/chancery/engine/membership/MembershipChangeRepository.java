@@ -1,4 +1,5 @@
 package org.chancery.engine.membership;
+import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -25,8 +26,12 @@ final class MembershipChangeRepository {
 
     private final KeyValueRepository registers;
 
+    /** Any member could take a list's row for good. The nodes ignore a second change of one list anyway. */
+    private final boolean shared;
+
     MembershipChangeRepository(Connection connection) {
         this.registers = new KeyValueRepository(connection);
+        this.shared = EngineTransaction.of(connection).memberScope().isShared();
     }
 
     /** A proposed membership change. */
@@ -96,7 +101,7 @@ final class MembershipChangeRepository {
                 "person", step.by(),
                 "at", step.at().toString(),
                 "node", step.node()));
-        return (!approved
+        return (!approved || shared
                         || registers.putIfAbsent(
                                 LISTS, String.valueOf(change.change().list()), change.number()))
                 && registers.putIfAbsent(DECISIONS, change.number(), value);

@@ -71,6 +71,9 @@ public final class OpenedRecord extends ParsedRecord {
         if (confidential ? !opening.isComplete() : RecordOpening.lengthIn(plain) > 0) {
             throw new IllegalArgumentException("a record has a complete opening exactly if it is confidential");
         }
+        if (!confidential && STRICT.readTree(publicPart).has("published")) {
+            throw new IllegalArgumentException("only a confidential record has the member 'published'");
+        }
         if (confidential
                 && !CONFIDENTIAL_LEAF.containsAll(STRICT.readTree(publicPart).propertyNames())) {
             throw new IllegalArgumentException("the leaf has a member that belongs in its opening");

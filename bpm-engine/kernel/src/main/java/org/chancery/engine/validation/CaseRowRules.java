@@ -42,7 +42,7 @@ final class CaseRowRules {
 
     static final String LOOP_BODY = "#multiInstanceBody";
 
-    static final String OUTBOX = "message-outbox";
+    
 
     private final OpenedRecord record;
     private final RowValidator rows;
@@ -336,7 +336,7 @@ final class CaseRowRules {
                                         .text("STATUS_")
                                         .equals("GRANTED"))
                         .map(appeal -> appeal.row().text("ORIGINAL_"))
-                : rows.find("CH_REGISTER", OUTBOX, opening.text("message")).after().stream()
+                : rows.find("CH_REGISTER", SystemMapRules.OUTBOX, opening.text("message")).after().stream()
                         .map(envelope -> envelope.text("VALUE_").split(" ")[0]);
         return numbers.filter(origin -> !origin.equals(number))
                 .flatMap(origin -> rows.find("CH_CASE", origin).after().stream());

@@ -198,8 +198,7 @@ final class OwnershipRules {
                 .filter(term -> {
                     boolean takesAway = isUpdated(row, term.column())
                             && !row.before.orElseThrow().text(term.column()).isEmpty();
-                    return (takesAway ? row.before.map(StoredRow::owner) : resolve(term, row))
-                            .stream().allMatch(this::isExecutor);
+                    return (takesAway ? row.before.map(StoredRow::owner) : resolve(term, row)).filter(this::isExecutor).isPresent();
                 })
                 .isPresent();
     }

@@ -1,4 +1,6 @@
 package org.chancery.engine.validation;
+import org.chancery.ledger.verify.SignedRoster;
+import org.chancery.ledger.verify.MalformedTextException;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -41,6 +43,7 @@ public final class RecordValidator implements EntryValidator {
     public static final int RULES = 1;
 
     private static final String SNAPSHOT = "validator snapshot";
+    private static final String ROSTER = "validator roster";
     private static final String POSITION = "validator position";
 
     private final MemberRoster roster;
@@ -49,6 +52,9 @@ public final class RecordValidator implements EntryValidator {
     private final ValidatorStateFile state;
     private final RecordIndex index;
     private CommitConformance checker;
+
+    /** The roster that replay has last read, by its text. */
+    private Map.Entry<String, MemberRoster> replayed;
 
     /** Makes this validator available to the ledger. */
     public static final class Provider implements EntryValidator.Factory {
@@ -70,6 +76,7 @@ public final class RecordValidator implements EntryValidator {
     private RecordValidator(
             Path directory, MemberRoster roster, GroupCipher cipher, LongFunction<Optional<Leaf>> leaves) {
         this.roster = roster;
+        replayed = Map.entry("", roster);
         this.cipher = cipher;
         this.leaves = leaves;
         state = new ValidatorStateFile(directory.resolve("validator.sqlite"));
@@ -135,12 +142,29 @@ public final class RecordValidator implements EntryValidator {
     @Override
     public void replay(Leaf leaf) {
         OpenedRecord record = readAccepted(leaf.index());
-        add(new CheckedRecord(record, disclose(record), applyRows(leaf, record)));
+        if (record.header().path("kind").asString("").equals("roster")) {
+            state.put(ROSTER, record.transitions().getFirst().text("text").getBytes(StandardCharsets.UTF_8));
+        }
+        MemberRoster then = findReplayedRoster();
+        add(new CheckedRecord(record, disclose(record), applyRows(leaf, record, then)), then);
+    }
+
+    /** A leaf must leave the state that it left when it was validated, whatever rosters have followed. */
+    private MemberRoster findReplayedRoster() {
+        String text = state.get(ROSTER).map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
+        try {
+            if (!replayed.getKey().equals(text)) {
+                replayed = Map.entry(text, text.isEmpty() ? roster : SignedRoster.parse(text).roster());
+            }
+            return replayed.getValue();
+        } catch (MalformedTextException e) {
+            throw state.fail(e);
+        }
     }
 
     /** A sole organisation owns all rows, so it keeps no copy of them. */
-    private Optional<RowValidator> applyRows(Leaf leaf, OpenedRecord record) {
-        return roster.isShared() ? Optional.of(new RowValidator(state, index, roster, leaf, record)) : Optional.empty();
+    private Optional<RowValidator> applyRows(Leaf leaf, OpenedRecord record, MemberRoster inForce) {
+        return roster.isShared() ? Optional.of(new RowValidator(state, index, inForce, leaf, record)) : Optional.empty();
     }
 
     @Override
@@ -183,7 +207,7 @@ public final class RecordValidator implements EntryValidator {
                     Rule.VALUES,
                     "its rows do not hold the committed value of " + value.name());
         }
-        Optional<RowValidator> rows = applyRows(candidate, record);
+        Optional<RowValidator> rows = applyRows(candidate, record, roster);
         if (rows.isPresent() && !record.executor().isEmpty()) {
             Set<String> repaired = rows.get().check();
             new ConsortiumClock(state, roster).check(record);
@@ -220,7 +244,7 @@ public final class RecordValidator implements EntryValidator {
 
     private void checkEvents(CheckedRecord checked) throws InvalidRecordException {
         try {
-            CommitConformance.Result result = add(checked);
+            CommitConformance.Result result = add(checked, roster);
             require(
                     result.objection().isEmpty(),
                     Rule.EVENTS,
@@ -248,10 +272,10 @@ public final class RecordValidator implements EntryValidator {
         checker = restoreChecker();
     }
 
-    private CommitConformance.Result add(CheckedRecord checked) {
+    private CommitConformance.Result add(CheckedRecord checked, MemberRoster inForce) {
         index.add(checked.record());
         checked.rows().ifPresent(RowValidator::store);
-        new ConsortiumClock(state, roster).add(checked.record());
+        new ConsortiumClock(state, inForce).add(checked.record());
         try {
             CommitConformance.Result result = checker.read(checked.record().json(), checked.values());
             state.requireHealthy();

@@ -122,8 +122,7 @@ final class RowChangeSet {
         check(
                 image.change() == RowImage.Change.INSERT
                         && row.archived != toArchive
-                        && row.children == 0
-                        && Arrays.deepEquals(
+                        && row.children == 0 && writesDistinctColumns(image) && Arrays.deepEquals(
                                 row.values,
                                 overlay(new Object[image.table().columns().size()], image)),
                 image,
@@ -162,6 +161,17 @@ final class RowChangeSet {
         row.written = true;
         check(Stream.of(image.key()).allMatch(Objects::nonNull), image, "has no key");
         return row;
+    }
+
+    /** History rows are not in this copy, so only their form can be checked. */
+    static boolean isWellFormed(RowImage image) {
+        Object[] values = new Object[image.table().columns().size()];
+        for (int part = 0; part < image.key().length && image.change() != RowImage.Change.INSERT; part++) {
+            values[image.table().key().get(part)] = image.key()[part];
+        }
+        return Stream.of(image.key()).allMatch(Objects::nonNull)
+                && Arrays.stream(image.columns()).distinct().count() == image.columns().length
+                && Arrays.equals(CanonicalRowCodec.keyOf(image.table(), overlay(values, image)), image.key());
     }
 
     private static Object[] overlay(Object[] values, RowImage image) {

@@ -136,6 +136,10 @@ final class RowValidator implements RecordedRows {
                     "a row of " + row.table.name() + " has changed since it was executed");
         }
         require(rows.problem().isEmpty(), Rule.ROWS, rows.problem().orElse(""));
+        require(
+                Stream.of("CH_CASE", "CH_CASE_SALT").flatMap(record::images).noneMatch(row -> "".equals(row.key()[0]) || "".equals(row.value("NUMBER_"))),
+                Rule.ROWS,
+                "its case has no number");
         checkSchemaVersions();
         Set<String> repaired = new SharedChangeRules(record, this, roster).check();
         owners.check();
@@ -143,7 +147,7 @@ final class RowValidator implements RecordedRows {
         checkArchive();
         checkCounters();
         checkHistory();
-        checkOutbox();
+        new SystemMapRules(state, record, this).check();
         for (RowRuleExtension module : MODULES) {
             module.checkRows(this);
         }
@@ -175,8 +179,7 @@ final class RowValidator implements RecordedRows {
                     owners.findRoot(group.getKey()).map(RowOwner::caseNumber).orElse("");
             RowChangeSet.Entry file = rows.find(tables.require("CH_CASE"), number);
             require(
-                    file.written
-                            && file.archived
+                    !number.isEmpty() && file.written && file.archived
                             && file.after().orElseThrow().get("ENDED_AT_") != null
                             && group.getValue().stream()
                                     .allMatch(row -> caseOf(row).equals(number)),
@@ -250,19 +253,6 @@ final class RowValidator implements RecordedRows {
         }
     }
 
-    /** The recipient's organisation believes an outbox about who has sent a message. */
-    private void checkOutbox() throws InvalidRecordException {
-        for (RowChange entry : changes("CH_REGISTER")) {
-            if (entry.row().text("REGISTER_").equals(CaseRowRules.OUTBOX) && !entry.isDelete()) {
-                String[] senderAndShard = entry.row().text("VALUE_").split(" ");
-                require(
-                        senderAndShard.length == 2 && ownsCase(senderAndShard[0]),
-                        Rule.AUTHORITY,
-                        "it sends a message for another organisation's case");
-            }
-        }
-    }
-
     private void checkHistory() throws InvalidRecordException {
         for (Map.Entry<String, List<RowImage>> group : record.part().history().entrySet()) {
             String root = group.getKey();
@@ -273,6 +263,10 @@ final class RowValidator implements RecordedRows {
             Set<Object> instances = new HashSet<>();
             for (RowImage row : group.getValue()) {
                 String table = row.table().name();
+                require(
+                        RowChangeSet.isWellFormed(row) && !(root.isEmpty() && INDEXED_HISTORY.contains(table)),
+                        Rule.ROWS,
+                        "its row of " + table + " does not fit its table");
                 require(
                         (table.startsWith("ACT_HI_") || table.equals("ACT_GE_BYTEARRAY"))
                                 && Objects.requireNonNullElse(row.value("ROOT_PROC_INST_ID_"), root)
@@ -330,6 +324,7 @@ final class RowValidator implements RecordedRows {
                                 HISTORY + row.table().name() + row.key()[0], root.getBytes(StandardCharsets.UTF_8))));
         CaseValueRules.factsOf(record, this).forEach(state::add);
         keys.store();
+        new SystemMapRules(state, record, this).store();
         owners.store();
         rows.store(leaf.index());
     }

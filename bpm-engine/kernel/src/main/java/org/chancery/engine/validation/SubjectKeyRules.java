@@ -33,12 +33,12 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
     private static final Pattern PORTAL_KEY = Pattern.compile("(vault:|access-log:|household ).+");
 
     /** The ids of persons and their pseudonyms. No case can claim any other key. */
-    private static final Pattern CASE_KEY = Pattern.compile("(?!account-of-|draft-|access-log)[^: ]+");
+    private static final Pattern CASE_KEY = Pattern.compile("p-.+|[\\w-]{22}");
 
     /** How one case depends on a key. */
     private enum Use {
         NONE,
-        /** The person has an account, but has not applied. The case's owner cannot have the key erased alone. */
+        /** The person belongs to another organisation, and has not applied. The case's owner cannot have the key erased alone. */
         CLAIMED,
         ENTRUSTED,
         RELEASED
@@ -140,8 +140,7 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
         if (CASE_KEY.matcher(key).matches() && findUse(key, number) == Use.NONE) {
             boolean entrusted = byPerson
                     || record.executor().isEmpty()
-                    || owners.findPerson(key).filter(owners::isExecutor).isPresent()
-                    || rows.find("CH_ACCOUNT", key).after().isEmpty();
+                    || owners.findPerson(key).stream().allMatch(owners::isExecutor);
             putUse(key, number, entrusted ? Use.ENTRUSTED : Use.CLAIMED);
             state.remove(ERASABLE + key);
             state.putLong(CASE_COUNT + key, state.getLong(CASE_COUNT + key) + 1);

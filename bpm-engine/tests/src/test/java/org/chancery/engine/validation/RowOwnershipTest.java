@@ -1,4 +1,6 @@
 package org.chancery.engine.validation;
+import org.chancery.engine.api.RecordId;
+import java.nio.charset.StandardCharsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -322,5 +324,40 @@ class RowOwnershipTest {
                 .list()
                 .getFirst()
                 .getId();
+    }
+
+    @Test
+    void publicRecordCannotHideEventsFromTheValidator() {
+        UUID id = UUID.randomUUID();
+        String hidden = "{\"id\":\"%s\",\"kind\":\"barrier\",\"published\":[{\"type\":\"state-root\"}],\"time\":\"%s\",\"v\":4}"
+                .formatted(RecordId.format(id), Instant.now());
+        assertThat(member.validate(new LedgerEntry(id, hidden.getBytes(StandardCharsets.UTF_8), new byte[0])))
+                .map(Violation::rule)
+                .contains(Rule.FORMAT);
+    }
+
+    @Test
+    void organisationCannotTakeTheEntriesThatOthersWillNeed() {
+        String step = "{\"at\":\"2027-01-01T00:00:00Z\"}";
+        assertRejected(
+                Rule.ROWS,
+                "spoils a change of nodes",
+                insert("CH_REGISTER", Map.of("REGISTER_", "chancery.node-decisions", "KEY_", "1", "VALUE_", step)));
+        assertRejected(
+                Rule.AUTHORITY,
+                "another organisation's message",
+                insert("CH_REGISTER", Map.of("REGISTER_", "message-inbox", "KEY_", "m", "VALUE_", UUID.randomUUID().toString())));
+    }
+
+    @Test
+    void caseNeedsANumberAndHistoryNeedsKeys() {
+        assertRejected(
+                Rule.ROWS,
+                "its case has no number",
+                insert("CH_CASE_SALT", Map.of("ROOT_", "r", "NUMBER_", "", "SALT_", SECRET)));
+ForgedRecord keyless = intercept(() -> engine.submit("second")).withColumn("ACT_HI_ACTINST", "ID_", _ -> null);
+        assertThat(member.validate(member.sign(keyless, "market", Optional.of("portal"))))
+                .map(Violation::detail)
+                .contains("its row of ACT_HI_ACTINST does not fit its table");
     }
 }
