@@ -1,5 +1,4 @@
 package org.chancery.engine;
-import org.chancery.ledger.raft.storage.DataFiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -96,6 +95,7 @@ import org.chancery.ledger.raft.group.ForkRecovery;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyChange;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.ledger.verify.ReceiptText;

@@ -79,8 +79,10 @@ public final class CommitConformance {
 
     private static boolean isObjection(CheckerFinding finding) {
         return switch (finding.kind()) {
-            // The nodes verify a change of their list themselves, and any member can make the checker forget a proposal.
-            case DEVIATION -> !InterventionChecker.isIntervention(finding) && !finding.code().equals("nodes-unproposed");
+            // The nodes verify a change of their list themselves, and any member can make the checker forget a
+            // proposal.
+            case DEVIATION ->
+                !InterventionChecker.isIntervention(finding) && !finding.code().equals("nodes-unproposed");
             case NOT_JUDGED ->
                 ENDS_CHECKING.contains(finding.code()) || finding.code().equals(MISSING_AMOUNT);
             case PREMISE, OMISSION, PROPOSED, RECORDED -> false;

@@ -1,5 +1,4 @@
 package org.chancery.engine.membership;
-import org.chancery.engine.spi.cases.EngineTransaction;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -11,6 +10,7 @@ import java.util.stream.LongStream;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.ClusterNodeService.Step;
 import org.chancery.engine.keyvalue.KeyValueRepository;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
 
@@ -101,7 +101,8 @@ final class MembershipChangeRepository {
                 "person", step.by(),
                 "at", step.at().toString(),
                 "node", step.node()));
-        return (!approved || shared
+        return (!approved
+                        || shared
                         || registers.putIfAbsent(
                                 LISTS, String.valueOf(change.change().list()), change.number()))
                 && registers.putIfAbsent(DECISIONS, change.number(), value);

@@ -42,8 +42,6 @@ final class CaseRowRules {
 
     static final String LOOP_BODY = "#multiInstanceBody";
 
-    
-
     private final OpenedRecord record;
     private final RowValidator rows;
     private final CommitConformance models;

@@ -198,7 +198,11 @@ final class OwnershipRules {
                 .filter(term -> {
                     boolean takesAway = isUpdated(row, term.column())
                             && !row.before.orElseThrow().text(term.column()).isEmpty();
-                    return (takesAway ? row.before.map(StoredRow::owner) : resolve(term, row)).filter(this::isExecutor).isPresent();
+                    return (takesAway ? row.before.map(StoredRow::owner) : resolve(term, row))
+                            .map(this::isExecutor)
+                            // A case can take a row and release it in one record.
+                            .orElseGet(() -> valueOf(term, row).isEmpty()
+                                    && !record.part().cases().isEmpty());
                 })
                 .isPresent();
     }

@@ -1,6 +1,4 @@
 package org.chancery.engine.validation;
-import org.chancery.ledger.verify.SignedRoster;
-import org.chancery.ledger.verify.MalformedTextException;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -31,6 +29,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.Violation;
 import org.chancery.ledger.Violation.Rule;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.SignedRoster;
 
 /**
  * Validates the engine's records: first by the {@link RecordRules} and, on a shared ledger, the {@link RowValidator}, and
@@ -151,10 +151,13 @@ public final class RecordValidator implements EntryValidator {
 
     /** A leaf must leave the state that it left when it was validated, whatever rosters have followed. */
     private MemberRoster findReplayedRoster() {
-        String text = state.get(ROSTER).map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
+        String text = state.get(ROSTER)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElse("");
         try {
             if (!replayed.getKey().equals(text)) {
-                replayed = Map.entry(text, text.isEmpty() ? roster : SignedRoster.parse(text).roster());
+                replayed = Map.entry(
+                        text, text.isEmpty() ? roster : SignedRoster.parse(text).roster());
             }
             return replayed.getValue();
         } catch (MalformedTextException e) {
@@ -164,7 +167,9 @@ public final class RecordValidator implements EntryValidator {
 
     /** A sole organisation owns all rows, so it keeps no copy of them. */
     private Optional<RowValidator> applyRows(Leaf leaf, OpenedRecord record, MemberRoster inForce) {
-        return roster.isShared() ? Optional.of(new RowValidator(state, index, inForce, leaf, record)) : Optional.empty();
+        return roster.isShared()
+                ? Optional.of(new RowValidator(state, index, inForce, leaf, record))
+                : Optional.empty();
     }
 
     @Override

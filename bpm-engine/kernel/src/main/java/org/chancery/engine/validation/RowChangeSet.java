@@ -122,7 +122,9 @@ final class RowChangeSet {
         check(
                 image.change() == RowImage.Change.INSERT
                         && row.archived != toArchive
-                        && row.children == 0 && writesDistinctColumns(image) && Arrays.deepEquals(
+                        && row.children == 0
+                        && writesDistinctColumns(image)
+                        && Arrays.deepEquals(
                                 row.values,
                                 overlay(new Object[image.table().columns().size()], image)),
                 image,

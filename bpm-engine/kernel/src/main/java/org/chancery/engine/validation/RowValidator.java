@@ -137,7 +137,9 @@ final class RowValidator implements RecordedRows {
         }
         require(rows.problem().isEmpty(), Rule.ROWS, rows.problem().orElse(""));
         require(
-                Stream.of("CH_CASE", "CH_CASE_SALT").flatMap(record::images).noneMatch(row -> "".equals(row.key()[0]) || "".equals(row.value("NUMBER_"))),
+                Stream.of("CH_CASE", "CH_CASE_SALT")
+                        .flatMap(record::images)
+                        .noneMatch(row -> "".equals(row.key()[0]) || "".equals(row.value("NUMBER_"))),
                 Rule.ROWS,
                 "its case has no number");
         checkSchemaVersions();
@@ -179,7 +181,9 @@ final class RowValidator implements RecordedRows {
                     owners.findRoot(group.getKey()).map(RowOwner::caseNumber).orElse("");
             RowChangeSet.Entry file = rows.find(tables.require("CH_CASE"), number);
             require(
-                    !number.isEmpty() && file.written && file.archived
+                    !number.isEmpty()
+                            && file.written
+                            && file.archived
                             && file.after().orElseThrow().get("ENDED_AT_") != null
                             && group.getValue().stream()
                                     .allMatch(row -> caseOf(row).equals(number)),

@@ -1,16 +1,17 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.api.json.JsonCodec;
-import org.chancery.engine.spi.conformance.RowChange;
-import java.util.Map;
-import java.util.List;
-import java.time.Instant;
-import org.chancery.engine.gate.OpenedRecord;
-import org.chancery.engine.spi.record.ParsedTransition;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
-import java.util.UUID;
-import java.nio.charset.StandardCharsets;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.Violation.Rule;
 
 /**
@@ -37,7 +38,10 @@ record SystemMapRules(ValidatorStateFile state, OpenedRecord record, RowValidato
                         "it sends a message for another organisation's case");
             } else if (map.equals("message-inbox")) {
                 UUID.fromString(value);
-                require(entry.isInsert() && isRecipient(key), Rule.AUTHORITY, "it takes another organisation's message");
+                require(
+                        entry.isInsert() && isRecipient(key),
+                        Rule.AUTHORITY,
+                        "it takes another organisation's message");
             } else if (map.startsWith("chancery.node-")) {
                 require(entry.isInsert() && fitsProposal(map, key, value), Rule.ROWS, "it spoils a change of nodes");
             }
@@ -50,7 +54,8 @@ record SystemMapRules(ValidatorStateFile state, OpenedRecord record, RowValidato
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .filter(recipient -> recipient.startsWith(OPENS)
                         ? rows.executor().ownsService(recipient.substring(OPENS.length()))
-                        : rows.ownsCase(recipient) || rows.find("CH_CASE", recipient).after().isEmpty())
+                        : rows.ownsCase(recipient)
+                                || rows.find("CH_CASE", recipient).after().isEmpty())
                 .isPresent();
     }
 
@@ -78,7 +83,10 @@ record SystemMapRules(ValidatorStateFile state, OpenedRecord record, RowValidato
             if (event.type().equals("message-sent") && !state.contains(name)) {
                 String recipient = event.members().has("opens")
                         ? OPENS + event.text("name")
-                        : record.withheld().apply(position).path("facts.message-recipient").asString("");
+                        : record.withheld()
+                                .apply(position)
+                                .path("facts.message-recipient")
+                                .asString("");
                 state.put(name, recipient.getBytes(StandardCharsets.UTF_8));
             }
         }
