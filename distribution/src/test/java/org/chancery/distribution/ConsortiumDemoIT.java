@@ -26,6 +26,7 @@ import org.chancery.console.SharedChromium;
 import org.chancery.console.account.DemoCredentials;
 import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.testkit.OneClusterAtATime;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestJvm;
@@ -33,12 +34,14 @@ import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Runs {@code demo consortium} as a user would: four organisations register a company, although one of them lies. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.CLUSTER)
+@ExtendWith(OneClusterAtATime.class)
 class ConsortiumDemoIT {
 
     private static final List<String> MEMBERS = List.of("city-hall", "market", "tax", "social-security");

@@ -13,14 +13,17 @@ import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.testkit.OneClusterAtATime;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /** A cluster gets more features in a rolling restart (ADR 0064). */
 @Tag(Suite.CLUSTER)
+@ExtendWith(OneClusterAtATime.class)
 class FeatureClusterIT {
 
     private static final String PROPOSALS = "/api/nodes/proposals";

@@ -27,16 +27,19 @@ import org.chancery.console.account.DemoCredentials;
 import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.raft.membership.LoopbackPorts;
+import org.chancery.testkit.OneClusterAtATime;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestJvm;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Runs {@code demo federation} as a user would, and follows one exchange through both deployments. */
 @Tag(Suite.CLUSTER)
+@ExtendWith(OneClusterAtATime.class)
 class FederationIT {
 
     private static final Map<String, String> CLAIM = Map.of(

@@ -35,13 +35,16 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.cluster.PendingJoin;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
+import org.chancery.testkit.OneClusterAtATime;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
 /** Tests that requests succeed while nodes join and leave and while the log key is rotated. */
 @Tag(Suite.CLUSTER)
+@ExtendWith(OneClusterAtATime.class)
 class ClusterReconfigurationIT extends ThreeNodeFixture {
 
     private static final Actor OTHER = new Actor("p-admin-2", "it", Set.of(Actor.Role.ADMINISTRATOR), Set.of());

@@ -99,15 +99,18 @@ import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyChange;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.ledger.verify.ReceiptText;
+import org.chancery.testkit.OneClusterAtATime;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Four organisations, each with a real voter and an engine. The fourth owns the service, leads and lies (I14). */
 @Tag(Suite.CLUSTER)
+@ExtendWith(OneClusterAtATime.class)
 class ConsortiumIT {
 
     private static final String LOG = ValidatingMember.LOG;

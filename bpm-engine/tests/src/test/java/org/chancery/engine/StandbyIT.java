@@ -45,14 +45,17 @@ import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.KeepInFastTier;
+import org.chancery.testkit.OneClusterAtATime;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests three nodes with separate engines and databases: all accept requests, the leader executes them. */
 @Requires(Tool.POSTGRESQL)
+@ExtendWith(OneClusterAtATime.class)
 class StandbyIT extends ThreeNodeFixture {
 
     private static final long MIN_FREE_BYTES = 1_000;

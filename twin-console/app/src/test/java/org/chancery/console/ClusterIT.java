@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.chancery.cli.CommandRun;
 import org.chancery.demo.office.DemoAccounts;
+import org.chancery.testkit.OneClusterAtATime;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Requires({Tool.CHROMIUM, Tool.PROCFS})
 @Tag(Suite.CLUSTER)
+@ExtendWith(OneClusterAtATime.class)
 class ClusterIT {
 
     private static final Path SCREENSHOTS = Path.of("target", "screens");

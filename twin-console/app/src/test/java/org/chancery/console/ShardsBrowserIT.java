@@ -15,6 +15,7 @@ import org.chancery.cli.CommandRun;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.terminal.ExitCodes;
+import org.chancery.testkit.OneClusterAtATime;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -22,11 +23,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator adds a shard to a running node; users and API clients then use it like the main shard. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.CLUSTER)
+@ExtendWith(OneClusterAtATime.class)
 class ShardsBrowserIT {
 
     private static final ScreenChecker SCREENS = new ScreenChecker(Path.of("target", "screens"));
