@@ -29,8 +29,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.Violation;
 import org.chancery.ledger.Violation.Rule;
-import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.SignedRoster;
+import org.chancery.ledger.proof.RosterParser;
 
 /**
  * Validates the engine's records: first by the {@link RecordRules} and, on a shared ledger, the {@link RowValidator}, and
@@ -154,15 +153,10 @@ public final class RecordValidator implements EntryValidator {
         String text = state.get(ROSTER)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElse("");
-        try {
-            if (!replayed.getKey().equals(text)) {
-                replayed = Map.entry(
-                        text, text.isEmpty() ? roster : SignedRoster.parse(text).roster());
-            }
-            return replayed.getValue();
-        } catch (MalformedTextException e) {
-            throw state.fail(e);
+        if (!replayed.getKey().equals(text)) {
+            replayed = Map.entry(text, text.isEmpty() ? roster : RosterParser.parse(text));
         }
+        return replayed.getValue();
     }
 
     /** A sole organisation owns all rows, so it keeps no copy of them. */
