@@ -15,6 +15,9 @@ public interface ClusterMembership {
     /** Transition type of a membership change. */
     String CHANGE_TYPE = "nodes-confirmed";
 
+    /** The member of that event which says that each node can check the others' wrapped keys. */
+    String REPEATABLE_KEYS = "repeatable";
+
     /**
      * One node.
      *

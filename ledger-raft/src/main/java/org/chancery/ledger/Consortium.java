@@ -10,6 +10,9 @@ public interface Consortium {
     /** Returns the roster in force; empty until the first is recorded. Without one, nothing is signed or validated. */
     Optional<MemberRoster> roster();
 
+    /** Returns every recorded roster, the first one first. */
+    List<MemberRoster> rosters();
+
     /** Returns this node's voter name. */
     String node();
 

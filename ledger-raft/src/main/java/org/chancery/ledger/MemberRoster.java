@@ -1,4 +1,7 @@
 package org.chancery.ledger;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.nio.charset.StandardCharsets;
 
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +57,14 @@ public record MemberRoster(
         public String node() {
             return nodeKeys.keySet().iterator().next();
         }
+
+        /** Returns the 16 hexadecimal digits that end the ids of its new users, unless it is the portal. */
+        String personTag() {
+            return Sha256.hex(name.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        }
     }
+
+    private static final Pattern PERSON_ID = Pattern.compile("p-[0-9a-f-]{36}(?:-([0-9a-f]{16}))?");
 
     public MemberRoster {
         approvers = Set.copyOf(approvers);
@@ -97,5 +107,19 @@ public record MemberRoster(
                 .filter(member -> member.services().contains(service))
                 .findFirst()
                 .orElseGet(this::portal);
+    }
+
+    /**
+     * Returns the only organisation that may introduce a person with this id, so that none can take an id before its owner
+     * uses it. Empty for an id that no account can have.
+     */
+    public Optional<Member> findIssuer(String personId) {
+        Matcher id = PERSON_ID.matcher(personId);
+        return id.matches()
+                ? members.stream()
+                        .filter(member -> member.personTag().equals(id.group(1)))
+                        .findFirst()
+                        .or(() -> Optional.of(portal()))
+                : Optional.empty();
     }
 }

@@ -1,4 +1,5 @@
 package org.chancery.ledger;
+import java.util.UUID;
 
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +57,16 @@ public record MemberScope(Optional<MemberRoster> shared, String node) {
     /** Returns an SQL condition: that this expression is the code of one of its departments. */
     public String departmentCondition(String department) {
         return condition(department, MemberRoster.Member::departments);
+    }
+
+    /** Returns an SQL condition: that this expression is the name of its node, or for the portal, of no other member's. */
+    public String nodeCondition(String voter) {
+        return condition(voter, member -> member.nodeKeys().keySet());
+    }
+
+    /** Returns the id under which it may introduce a person. See {@link MemberRoster#findIssuer}. */
+    public String personId(UUID id) {
+        return "p-" + id + member().filter(_ -> !isPortal()).map(own -> "-" + own.personTag()).orElse("");
     }
 
     /** A roster's names have no quotes. */

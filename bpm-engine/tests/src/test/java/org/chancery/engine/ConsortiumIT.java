@@ -1,4 +1,7 @@
 package org.chancery.engine;
+import java.util.function.LongFunction;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.chancery.engine.api.account.LoginService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -483,6 +486,26 @@ class ConsortiumIT {
 
         market.disable(first, second.personId());
         assertThat(market.findByUsername("deputy")).map(UserAccount::enabled).contains(false);
+
+        // What another organisation reports about a login counts for nothing.
+        report(MARKET, LoginService.Outcome.SIGNED_IN, first);
+        report(LIAR, LoginService.Outcome.SIGNED_OUT, first);
+        assertThat(engine(MARKET).catchUp(Duration.ofSeconds(30))).isTrue();
+        assertThat(engine(MARKET).logins().hasStarted("session")).isTrue();
+        assertThat(engine(MARKET).logins().hasEnded("session")).isFalse();
+
+        // Nor does a password that it has set, once its department is another's.
+        enrol(writeRoster(
+                2,
+                text -> text.replace("department psb", "department none").replace("department amr", "department amr\ndepartment psb"),
+                HONEST));
+        assertThat(market.findByPersonId(rogue.personId())).map(UserAccount::passwordHash).contains("");
+    }
+
+    private void report(int node, LoginService.Outcome outcome, Actor user) {
+        LoginService.Entry entry = new LoginService.Entry(
+                Instant.now(), LoginService.AuthMethod.PASSWORD, outcome, user.personId(), "", "session", 1);
+        engine(node).logins().record(new LoginService.Report(UUID.randomUUID().toString(), "voter-" + node, List.of(entry), List.of(), List.of()));
     }
 
     private Actor bootstrapAdministrator(int node, String name) {
@@ -611,15 +634,26 @@ class ConsortiumIT {
                         ledger.cipher(), new LedgerEntry(barrier.id(), barrier.publicPart(), barrier.privatePart()))
                 .withId(UUID.randomUUID())
                 .entry();
-        RaftServer.Division group = raft(victim).ledger();
+        commitOnlyOn(raft(victim).ledger(), term -> new EntryProposal(term, other).encode());
+await(
+                "the other history",
+                () -> nodes.get(victim).ledger().find(other.id()).isPresent());
+        return other.id();
+    }
+
+    private static RaftRpcRequestProto requestTo(RaftServer.Division group, String sender) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(RaftPeerId.valueOf(sender).toByteString())
+                .setReplyId(group.getId().toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group.getMemberId().getGroupId()))
+                .build();
+    }
+
+    private static void commitOnlyOn(RaftServer.Division group, LongFunction<ByteString> entryOfTerm) throws IOException {
         TermIndex last = group.getRaftLog().getLastEntryTermIndex();
         group.getRaftServer()
                 .appendEntries(AppendEntriesRequestProto.newBuilder()
-                        .setServerRequest(RaftRpcRequestProto.newBuilder()
-                                .setRequestorId(RaftPeerId.valueOf("voter-4").toByteString())
-                                .setReplyId(group.getId().toByteString())
-                                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
-                                        group.getMemberId().getGroupId())))
+                        .setServerRequest(requestTo(group, "voter-4"))
                         .setLeaderTerm(last.getTerm())
                         .setPreviousLog(last.toProto())
                         .setLeaderCommit(last.getIndex() + 1)
@@ -628,12 +662,8 @@ class ConsortiumIT {
                                 .setIndex(last.getIndex() + 1)
                                 .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
                                         .setClientId(ClientId.randomId().toByteString())
-                                        .setLogData(new EntryProposal(last.getTerm(), other).encode())))
+                                        .setLogData(entryOfTerm.apply(last.getTerm()))))
                         .build());
-        await(
-                "the other history",
-                () -> nodes.get(victim).ledger().find(other.id()).isPresent());
-        return other.id();
     }
 
     private RaftVoter raft(int node) {
@@ -661,6 +691,8 @@ class ConsortiumIT {
         complete(MARKET, AMR_LI, number, GRANT);
         assertThat(nodes.get(PORTAL).ledger().receipt(index)).isNotNull();
         assertThat(nodes.get(PORTAL).consortium().excludedLeaders()).isEmpty();
+        assertThatThrownBy(() -> ForkRecovery.setHistoryAside(ThreeNodeFixture.config(directory(PORTAL)), Clock.systemUTC()))
+                .hasMessageContaining("not stopped for a fork");
 
         // Without the liar, a receipt needs the witness of the node that has rejoined.
         LedgerNodeConfig config = ThreeNodeFixture.config(directory(REVENUE));
@@ -669,7 +701,7 @@ class ConsortiumIT {
         assertThat(evidence.resolve("rejected").toFile().listFiles())
                 .anySatisfy(file -> assertThat(file).content().contains("rule=FORK", "index=" + index));
         assertThatThrownBy(() -> ForkRecovery.setHistoryAside(config, Clock.systemUTC()))
-                .hasMessageContaining("found no fork");
+                .hasMessageContaining("not stopped for a fork");
         start(REVENUE);
         assertSameLog();
         nodes.remove(LIAR).stop();
@@ -682,6 +714,46 @@ class ConsortiumIT {
                         .receipt(nodes.get(REVENUE).ledger().head().size() - 1))
                 .isNotNull();
         assertThat(engine(REVENUE).audit(TestActors.AUDITOR).differences()).isEmpty();
+    }
+
+    @Test
+    void nodeWithOtherSubjectKeysStopsAndRejoins() throws Exception {
+        owner = MARKET;
+        enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
+        await("the lead of the keys", () -> raft(LIAR).subjectKeyGroup().getInfo().isLeaderReady());
+        keys(LIAR).create("p-first");
+        await("equal keys", () -> raft(REVENUE).subjectKeyGroup().getRaftLog().getLastCommittedIndex()
+                == raft(LIAR).subjectKeyGroup().getRaftLog().getNextIndex() - 1);
+
+        commitOnlyOn(raft(REVENUE).subjectKeyGroup(), _ -> new SubjectKeyChange.Create(new TreeMap<>(Map.of("p-split", new byte[32]))).encode());
+        byte[] key = keys(LIAR).create("p-split");
+
+        await("the stop", () -> slot(REVENUE).running().isEmpty());
+        nodes.remove(REVENUE).stop();
+        ForkRecovery.setHistoryAside(ThreeNodeFixture.config(directory(REVENUE)), Clock.systemUTC());
+        start(REVENUE);
+        assertThat(keys(REVENUE).find("p-split")).get().isEqualTo(key);
+        assertSameLog();
+    }
+
+    @Test
+    void hugeTermInAReplyDoesNotEndElections() throws Exception {
+        RaftServer.Division liar = raft(LIAR).ledger();
+        lead(PORTAL);
+        liar.getRaftServer()
+                .requestVote(RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(requestTo(liar, "voter-1"))
+                        .setCandidateTerm(Long.MAX_VALUE)
+                        .build());
+        assertThat(liar.getInfo().getCurrentTerm()).isEqualTo(Long.MAX_VALUE);
+
+        // The liar now answers every request with that term, both the leader's and a candidate's.
+        nodes.remove(PORTAL).stop();
+        start(PORTAL);
+        owner = MARKET;
+        nodes.remove(LIAR).stop();
+        enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
+        complete(MARKET, AMR_LI, apply("a"), GRANT);
     }
 
     private SubjectKeyStore keys(int node) {

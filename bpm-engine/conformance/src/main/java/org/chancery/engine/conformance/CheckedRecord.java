@@ -290,7 +290,7 @@ record CheckedRecord(long leaf, String kind, Instant time, String caseName, List
     }
 
     private static String text(Map<String, Object> members, String name) {
-        return members.get(name) instanceof String text ? text : "";
+        return ModuleChecker.textOf(members.get(name));
     }
 
     private static Map<String, Object> parseFacts(Map<String, Object> members) {

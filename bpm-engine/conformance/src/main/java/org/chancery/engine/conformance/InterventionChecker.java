@@ -106,6 +106,7 @@ final class InterventionChecker {
 
     private void register(ManualIntervention intervention) {
         recordState.interventions.add(intervention);
+recordState.repaired = true;
         recordState.cancellationCauses.add(intervention::cancels);
     }
 

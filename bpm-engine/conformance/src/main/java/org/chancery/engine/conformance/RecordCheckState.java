@@ -79,6 +79,9 @@ final class RecordCheckState {
     /** The modifications and migrations in this record. */
     final List<ManualIntervention> interventions = new ArrayList<>();
 
+    /** True if one of them is a repair. A clerk's sending back is none, and runs all mappings as usual. */
+    boolean repaired;
+
     /** A recorded decision with the outcome that the checker computed, if it could. */
     record DecisionStep(ModelRef decision, Optional<DecisionOutcome> outcome) {
         String key() {

@@ -1,4 +1,5 @@
 package org.chancery.engine.conformance;
+import org.chancery.engine.spi.conformance.ModuleChecker;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +96,7 @@ record RecordStep(
     }
 
     String text(String member) {
-        return members.get(member) instanceof String text ? text : "";
+        return ModuleChecker.textOf(members.get(member));
     }
 
     List<String> texts(String member) {

@@ -84,11 +84,22 @@ final class VariableChecker {
         boolean interruptible = lastStarted.stream()
                 .flatMap(activity -> activity.scope.model.nodes().values().stream())
                 .anyMatch(node -> node.isTriggeredBy(ProcessNode.Trigger.CONDITION));
-        if (!inputs.isEmpty() && !interruptible && recordState.interventions.isEmpty()) {
+        if (!inputs.isEmpty() && !(interruptible && inputs.stream().allMatch(this::isInputOfModel)) && !recordState.repaired) {
             recordState.unexplained.add(
                     "the input parameters of " + inputs.getFirst().element());
         }
         inputs.clear();
+    }
+
+    private boolean isInputOfModel(RecordStep input) {
+        Set<String> names = new TreeSet<>(input.facts().keySet());
+        names.addAll(input.object("set").keySet());
+        state.scopes().stream()
+                .flatMap(scope -> scope.model.node(input.element()).stream())
+                .flatMap(node -> node.mappings().stream())
+                .filter(mapping -> mapping.kind().equals(INPUT))
+                .forEach(mapping -> names.remove(mapping.name()));
+        return names.isEmpty();
     }
 
     void onActivityEnded(ReplayedActivity activity) {
@@ -239,7 +250,7 @@ final class VariableChecker {
                         values.containsKey(started.node.decisionCall().result()))
                 .isPresent();
         if (scope.isEmpty()
-                || (replacesResult || !step.text("mapping").isEmpty()) && recordState.interventions.isEmpty()) {
+                || (replacesResult || !step.text("mapping").isEmpty()) && !recordState.repaired) {
             recordState.unexplained.add("the variables " + values.keySet());
         }
         if (scope.isEmpty()) {

@@ -1,4 +1,8 @@
 package org.chancery.engine.account;
+import org.chancery.engine.rowimage.SchemaVersions;
+import org.chancery.engine.rowimage.SchemaModules;
+import org.chancery.ledger.MemberRoster;
+import org.chancery.engine.gate.ActiveSchemaVersion;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -79,7 +83,7 @@ final class AccountRepository {
     /** The accounts with unsent notices among some changed rows, and the position of the last of those rows. */
     record UnsentNotices(List<String> personIds, long sequence) {}
 
-    /** @param department empty if the row was written before the ledger was shared */
+    /** @param department empty if release 1.0.0 has written the row */
     private record AccountRow(String personId, long sequence, byte[] ciphertext, Optional<String> department) {}
 
     private final SubjectKeyStore keys;
@@ -269,21 +273,43 @@ final class AccountRepository {
                 JSON.writeValueAsBytes(account.credentials()));
     }
 
-    /** They are empty for another organisation, and after this one has taken over the account's department. */
-    private Credentials readCredentials(StoredAccount stored) {
-        if (!isOwn(stored.account())) {
-            return NO_CREDENTIALS;
+    /**
+     * Returns the account with its credentials, if this organisation has stored them. After it has taken over a department,
+     * nothing that the earlier owner has stored may let anyone sign in, until administrators reset the account.
+     */
+    private UserAccount withCredentials(StoredAccount stored) {
+        UserAccount account = stored.account();
+        if (!isOwn(account)) {
+            return account.with(NO_CREDENTIALS);
         }
-        if (stored.credentials() == null) {
-            return stored.account().credentials();
-        }
+        Optional<Credentials> credentials = stored.credentials() == null
+                ? Optional.of(account.credentials()).filter(_ -> wasAlwaysOwn(account))
+                : unseal(stored);
+        return credentials
+                .map(account::with)
+                .orElseGet(() -> account.with(NO_CREDENTIALS)
+                        .with(account.access().withProviderSubject(""))
+                        .withPendingChange(Optional.empty()));
+    }
+
+    private boolean wasAlwaysOwn(UserAccount account) {
+        return ledger.consortium().stream()
+                        .flatMap(consortium -> consortium.rosters().stream())
+                        .filter(MemberRoster::isShared)
+                        .map(roster -> roster.ownerOfDepartment(account.access().organisation()).name())
+                        .distinct()
+                        .count()
+                <= 1;
+    }
+
+    private Optional<Credentials> unseal(StoredAccount stored) {
         try {
             byte[] secret = ledger.consortium().orElseThrow().secret();
-            return JSON.readValue(
+            return Optional.of(JSON.readValue(
                     AesGcm.decrypt(secret, credentialsContext(stored.account()), stored.credentials()),
-                    Credentials.class);
+                    Credentials.class));
         } catch (GeneralSecurityException otherSecret) {
-            return NO_CREDENTIALS;
+            return Optional.empty();
         }
     }
 
@@ -305,7 +331,7 @@ final class AccountRepository {
         List<Object> values = new ArrayList<>(List.of(
                 Jdbc.number(connection, "select max(SEQUENCE_) from CH_ACCOUNT") + 1, state, ciphertext, personId));
         List<String> columns = new ArrayList<>(List.of("SEQUENCE_", "STATE_", "CIPHERTEXT_"));
-        if (memberScope().isShared()) {
+        if (hasDepartments(connection)) {
             columns.addFirst("ORG_");
             values.addFirst(department);
         }
@@ -319,6 +345,19 @@ final class AccountRepository {
         }
     }
 
+    private static boolean hasDepartments(Connection connection) {
+        return ActiveSchemaVersion.of(connection, SchemaModules.CORE) > SchemaVersions.FIRST;
+    }
+
+    /** Returns accounts of staff whose rows lack their department. On a shared ledger, such a row would be the portal's. */
+    List<UserAccount> findWithoutDepartment(Connection connection) {
+        return hasDepartments(connection) && !memberScope().isShared()
+                ? rows(connection, "STATE_ = ? and ORG_ is null fetch first " + INDEX_BATCH_SIZE + " rows only", RowState.MANAGED).stream()
+                        .flatMap(row -> decrypt(row).stream())
+                        .toList()
+                : List.of();
+    }
+
     private static List<AccountRow> rows(Connection connection, String condition, Object value) {
         return Jdbc.query(
                 connection,
@@ -330,13 +369,24 @@ final class AccountRepository {
 
     /** Ignores an account that claims another person or department than its row, which is all that validation sees. */
     private Optional<UserAccount> decrypt(AccountRow row) {
+        try {
+            Optional<UserAccount> account = decode(row);
+            account.ifPresent(found -> List.of(aliases(found), found.actor(), found.username())); // none is null
+            return account;
+        } catch (NullPointerException | IllegalArgumentException incomplete) {
+            if (memberScope().isShared()) {
+                return Optional.empty();
+            }
+            throw incomplete;
+        }
+    }
+
+    private Optional<UserAccount> decode(AccountRow row) {
         return decrypt(accountKeyId(row.personId()), row.ciphertext(), StoredAccount.class)
                 .filter(stored -> stored.account().personId().equals(row.personId())
-                        && row.department().stream()
-                                .allMatch(code -> !memberScope().isShared()
-                                        || code.equals(stored.account().access().organisation())))
-                .map(stored -> stored.account()
-                        .with(readCredentials(stored))
+                        && (!memberScope().isShared()
+                                || row.department().orElse(Actor.PUBLIC).equals(stored.account().access().organisation())))
+                .map(stored -> withCredentials(stored)
                         .with(decrypt(row.personId(), stored.profile(), Profile.class)
                                 .map(profile -> isVouchedFor(stored.account()) ? profile : profile.lowered())
                                 .orElse(NO_PROFILE)));

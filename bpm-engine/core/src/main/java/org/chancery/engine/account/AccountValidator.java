@@ -28,7 +28,7 @@ final class AccountValidator {
         // Another person's pseudonym as a user name would keep that person from getting an account.
         require(
                 account.username().matches(AccountService.USERNAME_PATTERN)
-                        && (account.hasNoUsername() || !account.username().matches("p-[0-9a-f-]{36}")),
+                        && (account.hasNoUsername() || !account.username().matches("p-[0-9a-f-]{36}(-[0-9a-f]{16})?")),
                 "username",
                 "user.invalid-username");
         require(

@@ -611,9 +611,19 @@ public final class DefaultAccountService implements AccountService {
         }
     }
 
+    /** Adds their departments to the rows that release 1.0.0 has written. A leader task. */
+    public void addDepartments() {
+        if (!transactions.read(accounts::findWithoutDepartment).isEmpty()) {
+            transactions.exclusively(connection -> {
+                accounts.findWithoutDepartment(connection).forEach(account -> transactions.save(connection, account));
+                transactions.record(connection, "upgrade");
+            });
+        }
+    }
+
     private UserAccount newAccount(String username, String name, Access access, Credentials credentials) {
         UserAccount account = new UserAccount(
-                "p-" + UUID.randomUUID(),
+                accounts.memberScope().personId(UUID.randomUUID()),
                 username,
                 Profile.unverified(Map.of("und", name.strip())),
                 access,

@@ -1,4 +1,6 @@
 package org.chancery.engine.archive;
+import org.chancery.ledger.MemberScope;
+import java.util.function.Supplier;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -23,12 +25,11 @@ final class AccessLogPruner implements Runnable {
     private static final int ROWS_PER_RECORD = 1_000;
     private static final Duration INTERVAL = Duration.ofHours(1);
 
-    private static final List<AccessLogTable> TABLES = Stream.concat(
-                    Stream.of(new AccessLogTable("CH_LOGIN")),
-                    EngineModules.implementing(ServiceExtension.class).stream()
-                            .flatMap(module -> module.accessLogTables().stream()))
+    private static final List<AccessLogTable> MODULE_TABLES = EngineModules.implementing(ServiceExtension.class).stream()
+            .flatMap(module -> module.accessLogTables().stream())
             .toList();
 
+    private final Supplier<MemberScope> scope;
     private final TransactionRunner transactions;
     private final InstantSource clock;
     private final Duration retention;
@@ -38,11 +39,13 @@ final class AccessLogPruner implements Runnable {
     /** @param integrity compares rows with the ledger, so that an edited time never deletes an entry */
     AccessLogPruner(
             TransactionRunner transactions,
+            Supplier<MemberScope> scope,
             InstantSource clock,
             Duration retention,
             DefaultIntegrityService integrity) {
         this.transactions = transactions;
-        this.clock = clock;
+        this.scope = scope;
+this.clock = clock;
         this.retention = retention;
         this.integrity = integrity;
     }
@@ -53,13 +56,22 @@ final class AccessLogPruner implements Runnable {
         if (now.isBefore(nextRun)) {
             return;
         }
-        for (AccessLogTable table : TABLES) {
+        for (AccessLogTable table : listOwnTables()) {
             boolean more = true;
             while (more) {
                 more = transactions.run(connection -> deleteOldest(connection, table, now.minus(retention)));
             }
         }
         nextRun = now.plus(INTERVAL);
+    }
+
+    /** On a shared ledger, each organisation deletes its own logins, and the portal deletes the other logs. */
+    private List<AccessLogTable> listOwnTables() {
+        MemberScope own = scope.get();
+        return Stream.concat(
+                        Stream.of(new AccessLogTable("CH_LOGIN", own.nodeCondition("NODE_"))),
+                        MODULE_TABLES.stream().filter(_ -> own.isPortal()))
+                .toList();
     }
 
     /** @return whether there may be more to delete */

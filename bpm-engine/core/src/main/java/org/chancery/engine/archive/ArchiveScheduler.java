@@ -36,19 +36,11 @@ public final class ArchiveScheduler implements AutoCloseable {
         tasks = config.archiveDelay()
                 .map(delay -> List.<Runnable>of(
                         new CaseArchiver(transactions, config.clock(), delay, integrity),
-                        onPortal(new AccessLogPruner(
-                                transactions, config.clock(), config.retention().accessLogs(), integrity))))
+                        new AccessLogPruner(
+                                transactions, gate::memberScope, config.clock(), config.retention().accessLogs(), integrity)))
                 .orElse(List.of());
         long interval = config.timers().leaderTasks().toMillis();
         executor.scheduleWithFixedDelay(this::runOnce, interval, interval, TimeUnit.MILLISECONDS);
-    }
-
-    private Runnable onPortal(Runnable task) {
-        return () -> {
-            if (gate.memberScope().isPortal()) {
-                task.run();
-            }
-        };
     }
 
     /** Archives what is due, if this node may write. */

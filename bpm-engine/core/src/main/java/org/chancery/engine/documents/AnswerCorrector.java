@@ -64,6 +64,17 @@ record AnswerCorrector(
      */
     void correct(Connection connection, CaseViewer applicant, Map<String, String> corrections) {
         CaseEntity file = applicant.file();
+        SubmittedPersonalData values = preview(connection, applicant, corrections);
+        Map<String, String> commitments = values.store(
+                new PersonalFieldRepository(connection, context.keys()),
+                file.number(),
+                new CaseKeyProvider(context.keys()).requireExisting(values.persons()));
+        new CaseEventRecorder(connection, file.rootId()).recordEntered(commitments);
+    }
+
+    /** Returns what {@link #correct} would store. */
+    SubmittedPersonalData preview(Connection connection, CaseViewer applicant, Map<String, String> corrections) {
+        CaseEntity file = applicant.file();
         List<FormField> fields = findFields(connection, applicant).stream()
                 .filter(field -> corrections.containsKey(field.key()))
                 .toList();
@@ -74,13 +85,8 @@ record AnswerCorrector(
                 context.models().files().process(file.definitionId()).assurance();
         assurance.requireIdentity(required, applicant.actor(), List.of(), Map.of());
         FormSchema form = new FormSchema("", fields);
-        SubmittedPersonalData values = SubmittedPersonalData.of(
+        return SubmittedPersonalData.of(
                 form, input.validate(form, corrections), CaseSubjectIds.of(file), key -> true, list -> new TreeMap<>());
-        Map<String, String> commitments = values.store(
-                new PersonalFieldRepository(connection, context.keys()),
-                file.number(),
-                new CaseKeyProvider(context.keys()).requireExisting(values.persons()));
-        new CaseEventRecorder(connection, file.rootId()).recordEntered(commitments);
     }
 
     /** Returns the labels of fields of the application form, each by language tag. */

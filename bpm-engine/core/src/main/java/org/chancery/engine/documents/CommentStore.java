@@ -311,7 +311,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
         });
     }
 
-    private static String encryptionContext(String number, String id) {
+    static String encryptionContext(String number, String id) {
         return "comment " + number + " " + id;
     }
 }

@@ -1,4 +1,5 @@
 package org.chancery.engine.documents;
+import org.chancery.engine.persistence.SubmittedPersonalData;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -275,6 +276,12 @@ public final class DefaultStandardActionService implements StandardActionService
     public void answerWithCorrections(
             Actor actor, String caseNumber, String requestId, String text, Map<String, String> corrections) {
         answer(actor, caseNumber, requestId, State.ANSWERED, text, corrections);
+    }
+
+    /** Returns what {@link #answerWithCorrections} would store, and changes nothing. */
+    public SubmittedPersonalData previewCorrections(Actor actor, String caseNumber, Map<String, String> corrections) {
+        return context.transactions()
+                .run(connection -> corrector.preview(connection, context.requireViewer(connection, actor, caseNumber), corrections));
     }
 
     private void answer(

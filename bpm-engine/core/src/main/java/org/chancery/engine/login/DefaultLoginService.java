@@ -1,4 +1,6 @@
 package org.chancery.engine.login;
+import org.chancery.ledger.MemberScope;
+import java.util.function.Supplier;
 
 import java.sql.Connection;
 import java.time.Clock;
@@ -26,10 +28,12 @@ public final class DefaultLoginService implements LoginService {
 
     private final TransactionRunner transactions;
     private final SubjectKeyStore keys;
+    private final Supplier<MemberScope> scope;
     private final Clock clock;
     private final WriteRateLimiter newPasskeys;
 
-    public DefaultLoginService(TransactionRunner transactions, SubjectKeyStore keys, Clock clock) {
+    public DefaultLoginService(TransactionRunner transactions, SubjectKeyStore keys, Supplier<MemberScope> scope, Clock clock) {
+ this.scope = scope;
         this.transactions = transactions;
         this.keys = keys;
         this.clock = clock;
@@ -74,12 +78,12 @@ public final class DefaultLoginService implements LoginService {
 
     @Override
     public boolean hasStarted(String login) {
-        return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).hasStarted(login));
+        return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).hasStarted(login, scope.get()));
     }
 
     @Override
     public boolean hasEnded(String login) {
-        return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).hasEnded(login));
+        return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).hasEnded(login, scope.get()));
     }
 
     @Override

@@ -1,4 +1,5 @@
 package org.chancery.engine.login;
+import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -21,12 +22,18 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
         return exists("select 1 from CH_LOGIN where ID_ = ?", id(report, 0));
     }
 
-    boolean hasStarted(String login) {
-        return exists("select 1 from CH_LOGIN where LOGIN_ = ? and OUTCOME_ = 'SIGNED_IN'", login);
+    boolean hasStarted(String login, MemberScope scope) {
+        return hasEntry(login, "OUTCOME_ = 'SIGNED_IN'", scope);
     }
 
-    boolean hasEnded(String login) {
-        return !login.isEmpty() && exists("select 1 from CH_LOGIN where LOGIN_ = ? and OUTCOME_ <> 'SIGNED_IN'", login);
+    boolean hasEnded(String login, MemberScope scope) {
+        return !login.isEmpty() && hasEntry(login, "OUTCOME_ <> 'SIGNED_IN'", scope);
+    }
+
+    /** What another organisation reports about a login counts for nothing. */
+    private boolean hasEntry(String login, String outcome, MemberScope scope) {
+        return exists(
+                "select 1 from CH_LOGIN where LOGIN_ = ? and " + outcome + " and " + scope.nodeCondition("NODE_"), login);
     }
 
     void add(Report report) {

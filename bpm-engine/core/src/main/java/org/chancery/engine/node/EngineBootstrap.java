@@ -1,4 +1,5 @@
 package org.chancery.engine.node;
+import org.chancery.engine.documents.DefaultStandardActionService;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -435,7 +436,7 @@ public final class EngineBootstrap {
                 deployer,
                 cases,
                 tasks);
-        registerCasework(context, rights, input, prefetcher);
+        DefaultStandardActionService actions = registerCasework(context, rights, input, prefetcher);
         registerProcessAdmin(context, certifications);
         leaderTasks.add(context.onPortal(new SharedCalendarRecorder(context)));
         TotalsPublisher totals = new TotalsPublisher(transactions, config.officeClock());
@@ -460,7 +461,7 @@ public final class EngineBootstrap {
                 () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models,
                 totals,
-                new CommandRecordMatcher(transactions, starter, tasks, new MandatePolicy(shard), keys, config),
+                new CommandRecordMatcher(transactions, starter, tasks, actions, new MandatePolicy(shard), keys, config),
                 new PersonalDataChecker(context));
     }
 
@@ -482,7 +483,7 @@ public final class EngineBootstrap {
                 .run(main -> LookupExtension.isListed(main, source, key));
     }
 
-    private void registerCasework(
+    private DefaultStandardActionService registerCasework(
             EngineComponents c, CaseAccessPolicy rights, FormInputValidator input, CachePrefetcher prefetcher) {
         TransactionRunner transactions = c.transactions();
         DeploymentResourceCache files = c.models().files();
@@ -502,15 +503,13 @@ public final class EngineBootstrap {
                 shard.disclosures());
         var sla = new DefaultSlaService(
                 transactions, rights, files, config.businessCalendar(), inboxes::countAhead, c.clock());
-        var logins = new DefaultLoginService(transactions, keys, c.clock());
+        var logins = new DefaultLoginService(transactions, keys, c.ledger()::memberScope, c.clock());
         c.services().register(OrganisationService.class, organisation);
         c.services().register(InboxService.class, inboxes, CrossShardInboxService.class);
         c.services().register(DocumentService.class, documents, CrossShardDocumentService.class);
-        c.services()
-                .register(
-                        StandardActionService.class,
-                        documents.standardActions(
-                                c.tasks(), input, new AssurancePolicy(shard, c.clock()), config.businessCalendar()));
+        var actions = documents.standardActions(
+                c.tasks(), input, new AssurancePolicy(shard, c.clock()), config.businessCalendar());
+        c.services().register(StandardActionService.class, actions);
         var applicationDrafts = documents.applicationDrafts();
         c.services().register(ApplicationDraftService.class, applicationDrafts);
         c.leaderTasks().add(applicationDrafts::eraseExpired);
@@ -524,10 +523,12 @@ public final class EngineBootstrap {
         c.services().register(IdentityBindingService.class, new DefaultIdentityBindingService(accountChanges));
         c.services().register(MandateService.class, new DefaultMandateService(accountChanges, c));
         c.leaderTasks().add(accounts::destroyErasedKeys);
+        c.leaderTasks().add(accounts::addDepartments);
         c.leaderTasks().add(new SecurityNoticeDispatcher(accountChanges, config.channels()));
         c.leaderTasks().add(new UnclaimableTaskMonitor(transactions, c.engine().getRuntimeService(), c.clock()));
         c.leaderTasks().add(new SlaEscalationTask(transactions, c.clock()));
         prefetcher.add(inboxes::warmUp);
+        return actions;
     }
 
     private void registerProcessAdmin(EngineComponents c, CaseCertificationService certifications) {

@@ -1,4 +1,6 @@
 package org.chancery.engine.node;
+import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 import java.sql.Connection;
 import java.time.Instant;
@@ -17,6 +19,21 @@ public final class OperatonRuntime implements EngineRuntime {
     @Override
     public EngineTransaction transaction(Connection connection) {
         return new DefaultEngineTransaction(connection);
+    }
+
+    @Override
+    public void onUnreadableRow(Connection connection, RuntimeException failure) {
+        if (!transaction(connection).memberScope().isShared()) {
+            throw failure;
+        }
+        // The message may quote personal data.
+        LoggerFactory.getLogger(OperatonRuntime.class)
+                .warn(
+                        "Ignored a row that cannot be read ({} in {}). The organisation that has written it may be lying",
+                        failure.getClass().getSimpleName(),
+                        Stream.of(failure.getStackTrace())
+                                .filter(frame -> frame.getClassName().startsWith("org.chancery."))
+                                .findFirst());
     }
 
     @Override

@@ -34,6 +34,11 @@ public final class SubmittedPersonalData {
         this.persons = persons;
     }
 
+    /** Returns a submission without personal values. */
+    public static SubmittedPersonalData none(CaseSubjectIds persons) {
+        return new SubmittedPersonalData(persons);
+    }
+
     /** Extracts the personal values from a start form. */
     public static SubmittedPersonalData ofStartForm(
             FormSchema form, Map<String, Object> values, CaseSubjectIds persons) {

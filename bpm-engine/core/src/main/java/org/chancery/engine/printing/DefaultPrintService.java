@@ -1,4 +1,5 @@
 package org.chancery.engine.printing;
+import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -80,12 +81,18 @@ final class DefaultPrintService implements PrintService {
         List<String> records = context.transactions()
                 .run(connection -> Jdbc.strings(
                         connection,
-                        "select RECORD_ from CH_ISSUED_FILE where CASE_ = ? and NAME_ = ?",
+                        "select RECORD_ from CH_ISSUED_FILE where CASE_ = ? and NAME_ = ?" + andOwnFile(),
                         caseNumber,
                         name));
         return records.stream()
                 .flatMap(record -> decrypt(record, encryptionContext(caseNumber, name)).stream())
                 .findFirst();
+    }
+
+    /** Nobody can validate what another organisation has rendered. */
+    private String andOwnFile() {
+        MemberScope scope = context.ledger().memberScope();
+        return scope.isShared() ? " and " + scope.nodeCondition("coalesce(NODE_, '')") : "";
     }
 
     private Optional<byte[]> decrypt(String record, String associatedData) {
@@ -132,6 +139,11 @@ final class DefaultPrintService implements PrintService {
                     file.issuedOn().toEpochDay(),
                     file.checkPath(),
                     RecordId.format(record));
+            MemberScope scope = context.ledger().memberScope();
+            if (scope.isShared()) {
+                Jdbc.update(
+                        connection, "update CH_ISSUED_FILE set NODE_ = ? where HASH_ = ?", scope.node(), Sha256.hex(content));
+            }
             CaseEventRecorder.annotate(
                     connection,
                     new BusinessTransition("content-kept", context.clock().instant())
@@ -158,7 +170,7 @@ final class DefaultPrintService implements PrintService {
         return context.transactions()
                 .run(connection -> Jdbc.first(
                         connection,
-                        "select * from CH_ISSUED_FILE where HASH_ = ?",
+                        "select * from CH_ISSUED_FILE where HASH_ = ?" + andOwnFile(),
                         row -> new IssuedFile(
                                 row.getString("NAME_"),
                                 row.getString("DEPARTMENT_"),

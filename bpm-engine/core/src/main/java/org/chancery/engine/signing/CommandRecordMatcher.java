@@ -1,4 +1,11 @@
 package org.chancery.engine.signing;
+import java.util.stream.Collectors;
+import org.chancery.engine.validation.AuthoredTables;
+import org.chancery.engine.spi.cases.CaseSubjectIds;
+import org.chancery.engine.persistence.SubmittedPersonalData;
+import org.chancery.engine.documents.AuthoredRowReader;
+import org.chancery.engine.documents.DefaultStandardActionService;
+import java.util.Collection;
 
 import static org.chancery.engine.signing.MismatchException.require;
 
@@ -36,6 +43,7 @@ public record CommandRecordMatcher(
         TransactionRunner transactions,
         CaseStarter starter,
         DefaultUserTaskService tasks,
+        DefaultStandardActionService actions,
         MandatePolicy mandates,
         SubjectKeyStore keys,
         EngineConfig config)
@@ -48,6 +56,7 @@ public record CommandRecordMatcher(
             Map.entry("application-withdrawn", "cases.withdraw"),
             Map.entry("filed-on-behalf", "cases.start-on-behalf"),
             Map.entry("party-joined", "parties.join"),
+            Map.entry("invitation-replaced", "parties.replace-invitation"),
             Map.entry("sent-back", "standard-actions.send-back"),
             Map.entry("request-opened", "standard-actions.ask-.*"),
             Map.entry("request-closed", "standard-actions.(answer.*|withdraw-request)"),
@@ -87,6 +96,14 @@ public record CommandRecordMatcher(
                     causes == null || name.matches(causes) && record.id().equals(commandId),
                     "it has the event " + event.type());
         }
+        Map<String, List<RowImage>> authored = record.part().images().stream()
+                .filter(row -> !row.isLock() && !AuthoredTables.findCommands(row.table().name()).isEmpty())
+                .collect(Collectors.groupingBy(row -> row.table().name()));
+        authored.keySet()
+                .forEach(table -> require(
+                        AuthoredTables.findCommands(table).stream().anyMatch(name::startsWith)
+                                && record.id().equals(commandId),
+                        "it writes to " + table));
         require(
                 record.decisions().size() == (name.equals("tasks.complete") ? 1 : 0),
                 "it completes other tasks than the command");
@@ -114,7 +131,58 @@ public record CommandRecordMatcher(
         if (name.equals("tasks.complete")) {
             require(file.isPresent(), "this node does not know the task");
             matchDecision(command, acting, file.get(), record);
+        } else if (!authored.isEmpty() || !personalActs(record).isEmpty()) {
+            require(file.isPresent(), "this node does not know the case");
+            matchAction(new ActionMatcher(command, acting, file.get(), findSalt(file.get()), record), authored.values());
         }
+    }
+
+    private static List<ParsedTransition> personalActs(OpenedRecord record) {
+        return record.transitions().stream()
+                .filter(event -> PERSONAL_ACTS.containsKey(event.type()))
+                .toList();
+    }
+
+    private void matchAction(ActionMatcher action, Collection<List<RowImage>> authored) {
+        OpenedRecord record = action.record();
+        List<Object> arguments = action.command().arguments();
+        for (ParsedTransition event : personalActs(record)) {
+            if (event.type().matches("request-opened|sent-back")) {
+                require(personalActs(record).size() == 1, "it repeats the action");
+                action.matchEvent(event, Optional.of(findActivityInstance((String) arguments.get(1))));
+            } else if (!event.type().startsWith("erasure-")) { // an erasure covers several cases
+                action.matchEvent(event, Optional.empty());
+            }
+        }
+        authored.forEach(images -> action.matchRows(images, new AuthoredRowReader(keys)));
+        if (record.has("request-closed")) {
+            new SubmissionMatcher(record, action.salt(), keys, config.zone())
+                    .matchCorrections(
+                            arguments.getLast() instanceof Map<?, ?> corrections && !corrections.isEmpty()
+                                    ? actions.previewCorrections(
+                                            action.acting(), action.file().number(), mapAt(action.command(), arguments.size() - 1))
+                                    : SubmittedPersonalData.none(CaseSubjectIds.of(action.file())));
+        }
+    }
+
+    private String findActivityInstance(String taskId) {
+        return transactions
+                .run(connection -> Jdbc.first(
+                        connection,
+                        "select e.ACT_INST_ID_ from ACT_RU_TASK t join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
+                                + " where t.ID_ = ?",
+                        row -> row.getString(1),
+                        taskId))
+                .orElseThrow(() -> new EngineException.NotFound("task", taskId));
+    }
+
+    private byte[] findSalt(CaseEntity file) {
+        return transactions.run(connection -> Jdbc.query(
+                        connection,
+                        "select SALT_ from CH_CASE_SALT where ROOT_ = ?",
+                        row -> row.getBytes(1),
+                        file.rootId())
+                .getFirst());
     }
 
     /** Any command may open a case for which nobody applies, such as the follow-up of a rating. */
@@ -130,14 +198,9 @@ public record CommandRecordMatcher(
 
     private void matchDecision(ServiceCall command, Actor acting, CaseEntity file, OpenedRecord record) {
         DefaultUserTaskService.Completion expected =
-                tasks.previewCompletion(acting, (String) command.arguments().get(1), formAt(command, 2));
-        byte[] salt = transactions.run(connection -> Jdbc.query(
-                        connection,
-                        "select SALT_ from CH_CASE_SALT where ROOT_ = ?",
-                        row -> row.getBytes(1),
-                        file.rootId())
-                .getFirst());
-        ParsedTransition decision =
+                tasks.previewCompletion(acting, (String) command.arguments().get(1), mapAt(command, 2));
+        byte[] salt = findSalt(file);
+ParsedTransition decision =
                 record.transitions().get(record.decisions().iterator().next());
         require(
                 decision.inherited("case").equals(RecordDigests.pseudonym(salt, file.number()))
@@ -183,12 +246,12 @@ public record CommandRecordMatcher(
                         .isPresent(),
                 "it applies for another service");
         FormSubmission expected =
-                starter.preview(user, applicant, service, formAt(command, last - 1), (String) arguments.get(last));
+                starter.preview(user, applicant, service, mapAt(command, last - 1), (String) arguments.get(last));
         new SubmissionMatcher(record, salt, keys, config.zone()).match(expected);
     }
 
     @SuppressWarnings("unchecked") // the command's signature says so
-    private static Map<String, Object> formAt(ServiceCall command, int position) {
-        return (Map<String, Object>) command.arguments().get(position);
+    private static <T> Map<String, T> mapAt(ServiceCall command, int position) {
+        return (Map<String, T>) command.arguments().get(position);
     }
 }

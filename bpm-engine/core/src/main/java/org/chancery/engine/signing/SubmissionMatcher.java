@@ -35,6 +35,11 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
         matchPersonalData(submission.personal(), committed);
     }
 
+    /** The same for an answer to a request. The validator treats its variables as the executor's. */
+    void matchCorrections(SubmittedPersonalData corrections) {
+        matchPersonalData(corrections, record.committedValues(salt));
+    }
+
     /** A form's variables precede the first step. After that, only a mapping may change them, which the validator checks. */
     private void matchVariables(FormSubmission submission, List<CommittedValue> committed) {
         String scope = submission
@@ -47,7 +52,7 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
             ParsedTransition event = record.transitions().get(number);
             if (!event.type().equals("variable")
                     || !event.text("mapping").isEmpty()
-                    || !event.inherited("case").equals(RecordDigests.pseudonym(salt, caseNumber()))) {
+                    || !isOfCase(event)) {
                 continue;
             }
             Map<String, Object> values = readVariables(number, committed);
@@ -96,12 +101,12 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
 
     private void matchPersonalData(SubmittedPersonalData personal, List<CommittedValue> committed) {
         Set<String> entered = committed.stream()
-                .filter(value ->
-                        record.transitions().get(value.transition()).type().equals("entered")
-                                && value.opened().isPresent())
+                .filter(value -> record.transitions().get(value.transition()).type().equals("entered")
+                        && isOfCase(record.transitions().get(value.transition())))
                 .map(CommittedValue::name)
                 .collect(Collectors.toSet());
         require(entered.containsAll(personal.names()), "it leaves out a personal field");
+        require(personal.names().containsAll(entered), "it sets a personal field that the user has not entered");
         for (String name : personal.names()) {
             List<RowImage> rows = record.images("CH_FIELD")
                     .filter(row -> row.key()[1].equals(name))
@@ -122,6 +127,10 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
                         new PersonalFieldRepository.EncryptedRow(
                                 (String) row.key()[1], subject, ciphertext, commitment),
                         keys);
+    }
+
+    private boolean isOfCase(ParsedTransition event) {
+        return event.inherited("case").equals(RecordDigests.pseudonym(salt, caseNumber()));
     }
 
     private String caseNumber() {

@@ -32,6 +32,7 @@ final class CaseRowRules {
     private static final List<String> STATE_TABLES = List.of(
             "CH_CASE",
             "CH_FIELD",
+            "CH_TASK_REQUEST",
             "ACT_RU_EXECUTION",
             "ACT_RU_TASK",
             "ACT_RU_IDENTITYLINK",
@@ -91,6 +92,7 @@ final class CaseRowRules {
             CaseRowRules rules = new CaseRowRules(
                     record, rows, models, number, index.findSalt(record, number).orElseThrow());
             rules.checkCase();
+            rules.checkRequests();
             if (repaired.contains(number)) {
                 continue;
             }
@@ -181,6 +183,29 @@ final class CaseRowRules {
                         && ends == (file.isInsert() ? row.get("ENDED_AT_") != null : file.updates("ENDED_AT_")),
                 Rule.ROWS,
                 "its case has another status or end than its events");
+    }
+
+    /** Screens show an approval from its row. */
+    private void checkRequests() throws InvalidRecordException {
+        for (RowChange request : changes("CH_TASK_REQUEST")) {
+            RowChange.Row row = request.row();
+            Stream<ParsedTransition> own = events.stream().filter(event -> event.text("request").equals(row.text("ID_")));
+            boolean stated;
+            if (request.isInsert()) {
+                stated = row.text("KIND_").equals("REWORK")
+                        ? has("sent-back") && row.text("TO_").isEmpty()
+                        : row.text("STATE_").equals("OPEN")
+                                && own.anyMatch(event -> event.type().equals("request-opened")
+                                        && event.text("kind").equals(row.text("KIND_"))
+                                        && event.text("to").equals(RecordDigests.personKey(salt, row.text("TO_"))));
+            } else {
+                stated = !request.isDelete()
+                        && !request.updates("ID_", "TASK_ID_", "ELEMENT_", "KIND_", "TO_", "DUE_AT_")
+                        && own.anyMatch(event -> event.type().equals("request-closed")
+                                && event.text("result").equals(row.text("STATE_")));
+            }
+            require(stated, Rule.ROWS, "its requests differ from its events");
+        }
     }
 
     private void checkTasks() throws InvalidRecordException {

@@ -281,11 +281,10 @@ final class CaseValueRules {
             List<Assignment> values = new ArrayList<>();
             String guestsCase = record.part().cases().stream()
                     .findFirst()
-                    .filter(number -> isByGuest(record)
-                            && (!record.decisions().isEmpty()
-                                    || rows.find("CH_CASE", number).isInsert()
-                                    || record.has("request-closed")))
+                    .filter(_ -> isByGuest(record))
                     .orElse("-");
+            boolean hasForm = !record.decisions().isEmpty()
+                    || !guestsCase.equals("-") && rows.find("CH_CASE", guestsCase).isInsert();
             int firstStep = record.firstStep();
             for (int position = 0; position < record.transitions().size(); position++) {
                 ParsedTransition event = record.transitions().get(position);
@@ -295,7 +294,8 @@ final class CaseValueRules {
                         || event.type().equals("variable")
                                 && event.text("mapping").isEmpty()) {
                     String number = rows.caseNumber(event);
-                    boolean compared = submitted && number.equals(guestsCase);
+                    boolean compared = number.equals(guestsCase)
+                            && (hasForm && submitted || personal && record.has("request-closed"));
                     Stream.of("set", "facts")
                             .flatMap(member -> event.members().path(member).propertyNames().stream())
                             .map(name -> name.replaceFirst("\\[\\d+]$", ""))

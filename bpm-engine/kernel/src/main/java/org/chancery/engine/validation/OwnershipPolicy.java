@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import java.util.stream.Collectors;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,13 +23,14 @@ import org.chancery.engine.spi.conformance.RowChange;
  *     stands for an insert.
  * @param terms each one that names an owner must name the executor; the first is the row's owner
  * @param fallbacks the first that names an owner does so if no term has
+ * @param authors the columns that name who has written the row
  */
-record OwnershipPolicy(String keyPrefix, List<String> columns, List<Term> terms, List<Term> fallbacks) {
+record OwnershipPolicy(String keyPrefix, List<String> columns, List<Term> terms, List<Term> fallbacks, List<Term> authors) {
     private static final Pattern SELECTOR = Pattern.compile("(\\w+)(?:\\[(.+)]|\\((.+)\\))?");
     private static final OwnershipPolicy UNDECLARED =
-            new OwnershipPolicy("", List.of(), List.of(), List.of(new Term("nobody", "", "")));
+            new OwnershipPolicy("", List.of(), List.of(), List.of(new Term("nobody", "", "")), List.of());
 
-    /** {@code KIND}, {@code KIND:COLUMN} or {@code KIND:COLUMN:TABLE}. */
+    /** {@code KIND}, {@code KIND:COLUMN} or {@code KIND:COLUMN:TABLE}. An author has commands in place of the table. */
     record Term(String kind, String column, String table) {
         static Term parse(String text) {
             String[] parts = (text + "::").split(":", -1);
@@ -47,14 +49,17 @@ record OwnershipPolicy(String keyPrefix, List<String> columns, List<Term> terms,
                         String[] words = halves[0].split(" +", 2);
                         MatchResult selector =
                                 SELECTOR.matcher(words[0]).results().findFirst().orElseThrow();
+                        Map<Boolean, List<Term>> byRole = parseTerms(words[1]).stream()
+                                .collect(Collectors.partitioningBy(term -> term.kind().equals("author")));
                         byTable.computeIfAbsent(selector.group(1), _ -> new ArrayList<>())
                                 .add(new OwnershipPolicy(
                                         Objects.requireNonNullElse(selector.group(2), ""),
                                         selector.group(3) == null
                                                 ? List.of()
                                                 : List.of(selector.group(3).split(",")),
-                                        parseTerms(words[1]),
-                                        parseTerms(halves.length > 1 ? halves[1] : "")));
+                                        byRole.get(false),
+                                        parseTerms(halves.length > 1 ? halves[1] : ""),
+                                        byRole.get(true)));
                     });
             return new Catalog(Map.copyOf(byTable));
         }

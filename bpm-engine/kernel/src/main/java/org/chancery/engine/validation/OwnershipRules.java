@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import org.chancery.engine.spi.conformance.RowChange;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -21,6 +22,7 @@ import org.chancery.ledger.Violation.Rule;
  */
 final class OwnershipRules {
     private static final String PERSON = "person ";
+    private static final String FILED = "filed ";
     /** The tables to which a term of each kind refers by primary key. */
     private static final Map<String, String> REFERENCES =
             Map.of("case", "CH_CASE", "root", "CH_CASE_SALT", "execution", "ACT_RU_EXECUTION", "task", "ACT_RU_TASK");
@@ -80,7 +82,11 @@ final class OwnershipRules {
                         .map(definition -> new RowOwner(RowOwner.Type.SERVICE, definition.text("KEY_"), ""));
             case "department" -> Optional.of(RowOwner.department(value));
             case "member" -> Optional.of(new RowOwner(RowOwner.Type.MEMBER, value, ""));
-            case "person" -> findPerson(value);
+            case "node" -> Optional.of(new RowOwner(RowOwner.Type.NODE, value, ""));
+            // Before the ledger is shared, a row can precede what says where its person belongs.
+            case "person" ->
+                Optional.of(new RowOwner(RowOwner.Type.PERSON, value, ""))
+                        .filter(_ -> record.executor().isEmpty() || findPerson(value).isPresent());
             case "custodian" -> findCustodian(term.table(), value);
             default -> findOwner(referredRow(term, value));
         });
@@ -117,7 +123,13 @@ final class OwnershipRules {
     }
 
     Optional<RowOwner> findPerson(String person) {
-        return state.get(PERSON + person).map(code -> RowOwner.department(new String(code, StandardCharsets.UTF_8)));
+        return state.get(PERSON + person)
+                .map(code -> RowOwner.department(new String(code, StandardCharsets.UTF_8)))
+                .or(() -> roster.findIssuer(person)
+                        .filter(_ -> !record.executor().isEmpty())
+                        .map(issuer -> issuer.equals(roster.portal())
+                                ? RowOwner.PORTAL
+                                : new RowOwner(RowOwner.Type.MEMBER, issuer.name(), "")));
     }
 
     /** A declaration is a form whose rules are in one member. */
@@ -134,7 +146,11 @@ final class OwnershipRules {
 
     boolean isExecutor(RowOwner owner) {
         return owner.type() == RowOwner.Type.ANYONE
-                || owner.member(roster).map(MemberRoster.Member::name).equals(Optional.of(record.executor()));
+                || findMember(owner).map(MemberRoster.Member::name).equals(Optional.of(record.executor()));
+    }
+
+    private Optional<MemberRoster.Member> findMember(RowOwner owner) {
+        return (owner.type() == RowOwner.Type.PERSON ? findPerson(owner.name()).orElse(RowOwner.PORTAL) : owner).member(roster);
     }
 
     void check() throws InvalidRecordException {
@@ -150,7 +166,32 @@ final class OwnershipRules {
             if (row.isChanged() || row.archived) {
                 check(row);
             }
+            if (row.isChanged()) {
+                checkAuthors(row);
+            }
         }
+    }
+
+    /** The owner of a case must not write, alter or remove anything in the name of another organisation's user. */
+    private void checkAuthors(RowChangeSet.Entry row) throws InvalidRecordException {
+        for (OwnershipPolicy.Term term : schema.policies().forRow(row).authors()) {
+            RowChange change = row.toChange();
+            for (RowChange.Row side : Stream.concat(change.before().stream(), change.after().stream()).toList()) {
+                Optional<RowOwner> author = findPerson(side.text(term.column()));
+                if (author.isPresent()
+                        && !author.get().member(roster).equals(roster.findByDepartment(record.actor("org")))
+                        && !isFiledDocument(row, side.text(term.column()))) {
+                    requireExecutor(author.get(), "the author of a row of " + row.table.name());
+                }
+            }
+        }
+    }
+
+    /** An organisation adds the applicant's documents to a case that it has filed for them, or has reopened. */
+    private boolean isFiledDocument(RowChangeSet.Entry row, String author) {
+        return row.table.name().equals("CH_DOCUMENT")
+                && row.before.isEmpty()
+                && state.contains(FILED + row.key[0] + " " + author);
     }
 
     private void check(RowChangeSet.Entry row) throws InvalidRecordException {
@@ -215,7 +256,7 @@ final class OwnershipRules {
 
     void requireExecutor(RowOwner owner, String what) throws InvalidRecordException {
         if (!isExecutor(owner)) {
-            throw owner.member(roster)
+            throw findMember(owner)
                     .map(member -> new InvalidRecordException(Rule.AUTHORITY, what + " belongs to " + member.name()))
                     .orElseGet(
                             () -> new InvalidRecordException(Rule.SHARED_CHANGE, what + " belongs to no organisation"));
@@ -224,20 +265,32 @@ final class OwnershipRules {
 
     /** Remembers each person's department: that of their account, or else the first in which they have acted or applied. */
     void store() {
-        record.part()
-                .actor()
-                .filter(person -> !state.contains(PERSON + person))
-                .ifPresent(person -> storePerson(person, record.actor("org")));
+        record.part().actor().ifPresent(person -> introduce(person, record.actor("org")));
         for (RowChangeSet.Entry row : rows.written()) {
-            if (row.table.name().matches("CH_ACCOUNT|CH_STAFF")
-                    && row.values != null
-                    && row.owner.type() == RowOwner.Type.DEPARTMENT) {
-                storePerson((String) row.key[0], row.owner.name());
-            } else if (row.table.name().equals("CH_CASE") && row.before.isEmpty()) {
+            if (row.table.name().matches("CH_ACCOUNT|CH_STAFF") && row.isChanged()) {
                 row.after()
-                        .filter(file -> !state.contains(PERSON + file.text("APPLICANT_")))
-                        .ifPresent(file -> storePerson(file.text("APPLICANT_"), file.text("ORG_")));
+                        .map(person -> person.text("ORG_"))
+                        .filter(department -> !department.isEmpty())
+                        .ifPresent(department -> storePerson((String) row.key[0], department));
+            } else if (row.table.name().equals("CH_CASE") && row.before.isEmpty()) {
+                row.after().ifPresent(this::storeCase);
             }
+        }
+    }
+
+    private void storeCase(RowChange.Row file) {
+        introduce(file.text("APPLICANT_"), file.text("ORG_"));
+        if (record.has("reopened")
+                || record.has("filed-on-behalf") && isExecutor(RowOwner.department(record.actor("org")))) {
+            state.add(FILED + file.text("NUMBER_") + " " + file.text("APPLICANT_"));
+        }
+    }
+
+    private void introduce(String person, String department) {
+        if (!state.contains(PERSON + person)
+                && findPerson(person).flatMap(issuer -> issuer.member(roster)).stream()
+                        .allMatch(roster.ownerOfDepartment(department)::equals)) {
+            storePerson(person, department);
         }
     }
 

@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import org.chancery.engine.spi.record.ParsedTransition;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -56,6 +57,10 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
     }
 
     void check(OpenedRecord record) throws InvalidRecordException {
+        for (ParsedTransition event : record.transitions()) {
+            checkMembers(event.members());
+        }
+        checkMembers(record.header());
         checkCases(record);
         if (record.header().has("actor") || record.part().actor().isPresent()) {
             checkUser(record);
@@ -77,6 +82,22 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
                         .equals(leaf.privatePart().length == 0 ? "" : RecordDigests.hash(leaf.privatePart())),
                 Rule.FORMAT,
                 "its private part does not have the stated hash");
+    }
+
+    /** Rules out what the engine and the checker, which parse a record separately, could read differently. */
+    private static void checkMembers(JsonNode members) throws InvalidRecordException {
+        require(
+                members.valueStream().noneMatch(value -> value.isNull() || value.isFloatingPointNumber()),
+                Rule.FORMAT,
+                "it has a member that is null or a fraction");
+        require(
+                !members.has("process") || members.has("model") && members.path("version").isIntegralNumber(),
+                Rule.FORMAT,
+                "it names a process without its model and version");
+        require(
+                !members.has("model") || members.has("process") || members.has("resource"),
+                Rule.FORMAT,
+                "it names a model without its process");
     }
 
     /** Ties the events, which name cases by pseudonym, to the rows, which name them by number. */

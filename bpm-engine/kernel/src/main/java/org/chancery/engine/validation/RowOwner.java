@@ -8,7 +8,7 @@ import org.chancery.ledger.MemberRoster;
  * Who may change a row of a shared ledger. It names a service or department, so that a new roster can hand the row to
  * another organisation.
  *
- * @param name of the service, department or organisation
+ * @param name of the service, department, organisation, node or person
  * @param caseNumber the case to which the row belongs; empty if none
  */
 record RowOwner(Type type, String name, String caseNumber) {
@@ -18,6 +18,9 @@ record RowOwner(Type type, String name, String caseNumber) {
         SERVICE,
         DEPARTMENT,
         MEMBER,
+        NODE,
+        /** Whichever organisation the person belongs to at the time. */
+        PERSON,
         /** Every organisation. Another rule limits how. */
         ANYONE,
         /** Every organisation may insert it, and then only the portal may change it. */
@@ -44,8 +47,9 @@ record RowOwner(Type type, String name, String caseNumber) {
             case SERVICE -> Optional.of(roster.ownerOfService(name));
             case DEPARTMENT -> Optional.of(roster.ownerOfDepartment(name));
             case MEMBER -> roster.findByName(name).or(() -> Optional.of(roster.portal()));
+            case NODE -> roster.findByNode(name).or(() -> Optional.of(roster.portal()));
             case APPEND -> Optional.of(roster.portal());
-            case ANYONE, RELEASE, APPROVED, NOBODY -> Optional.empty();
+            case PERSON, ANYONE, RELEASE, APPROVED, NOBODY -> Optional.empty();
         };
     }
 }

@@ -1,4 +1,11 @@
 package org.chancery.engine.validation;
+import java.io.IOException;
+import org.chancery.engine.api.model.ModelXmlParser;
+import java.util.HashMap;
+import java.util.stream.IntStream;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -70,7 +77,8 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                 String number = rows.caseNumber(event);
                 if (!roster.approvals()
                         .contains("repair " + rows.find("CH_CASE", number).row().text("SERVICE_"))) {
-                    rows.requireApproved("repair " + number);
+                    // The roster is public, so it names the case by its pseudonym (I12).
+                    rows.requireApproved("repair " + event.inherited("case"));
                 }
                 repaired.add(number);
             }
@@ -102,6 +110,10 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
         if (change.upgrade().isEmpty()) {
             rows.requireApproved("nodes " + change.list() + " " + Sha256.base64Url(change.text()));
         }
+        require(
+                event.members().has(ClusterMembership.REPEATABLE_KEYS) || !event.members().has("keys"),
+                Rule.SHARED_CHANGE,
+                "the nodes cannot check that they all receive the same key");
         String own = "(remove|renew) " + rows.executor().node() + "( .*)?";
         require(
                 change.changes().stream().noneMatch(line -> line.matches(own)),
@@ -117,6 +129,7 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                 "it changes what a release has deployed");
         RowChange.Row deployment = deployments.getFirst().row();
         SortedMap<String, String> files = new TreeMap<>();
+        Map<String, byte[]> contents = new HashMap<>();
         for (RowChange resource : rows.changes("ACT_GE_BYTEARRAY")) {
             RowChange.Row row = resource.row();
             if (row.get("DEPLOYMENT_ID_") != null) {
@@ -124,6 +137,7 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                         files.put(row.text("NAME_"), RecordDigests.hash((byte[]) row.get("BYTES_"))) == null,
                         Rule.ROWS,
                         "it deploys two files of one name");
+                contents.put(row.text("NAME_"), (byte[]) row.get("BYTES_"));
             }
         }
         // The validator knows files from their images, even if the record deletes one again.
@@ -164,7 +178,11 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                     || stated.remove(List.of(
                             change.row().text("RESOURCE_NAME_"),
                             change.row().text("KEY_"),
-                            Long.toString(change.row().number("VERSION_"))));
+                            Long.toString(change.row().number("VERSION_"))))
+                    && defines(
+                            contents.get(change.row().text("RESOURCE_NAME_")),
+                            table.equals("ACT_RE_PROCDEF") ? "process" : "decision",
+                            change.row().text("KEY_"));
             require(fits && isStated, Rule.ROWS, "its row of " + table + " does not belong to the release");
         }
         require(
@@ -173,12 +191,28 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                 "it states a model that it does not deploy");
     }
 
-    /** A declaration's row has the text of its file, and names the processes of its pack. */
+    /** The officers have approved files, so a key that none of them has must not replace another service's. */
+    private static boolean defines(byte[] model, String element, String key) {
+        try {
+            NodeList found = ModelXmlParser.parse(model).getElementsByTagNameNS("*", element);
+            return IntStream.range(0, found.getLength())
+                    .anyMatch(position -> ((Element) found.item(position)).getAttribute("id").equals(key));
+        } catch (SAXException | IOException unreadable) {
+            return false;
+        }
+    }
+
+    /** A declaration's row has the name and the text of its file, and names the processes of its pack. */
     private static boolean isDeclaredBy(RowChangeSet.Entry entry, Set<String> processes, Map<String, String> files) {
         RowChange change = entry.toChange();
-        for (String column : List.of("PROCESSES_", "PROCESS_", "PROC_DEF_KEY_")) {
-            if (entry.table.indexOf(column) >= 0
-                    && !(change.before().stream()
+        List<String> owners = Stream.of("PROCESSES_", "PROCESS_", "PROC_DEF_KEY_")
+                .filter(column -> entry.table.indexOf(column) >= 0)
+                .toList();
+        if (owners.isEmpty() && !change.isInsert() || !hasItsFile(entry, files)) {
+            return false;
+        }
+        for (String column : owners) {
+            if (!(change.before().stream()
                                     .allMatch(row ->
                                             processes.contains(row.text(column).split(" ")[0]))
                             && change.after().stream()
@@ -191,5 +225,16 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                 .filter(column -> entry.table.indexOf(column) >= 0 && (change.isInsert() || change.updates(column)))
                 .map(column -> change.row().text(column))
                 .allMatch(text -> text.isEmpty() || files.containsValue(ModelFiles.hash(text)));
+    }
+
+    private static boolean hasItsFile(RowChangeSet.Entry entry, Map<String, String> files) {
+        RowChange change = entry.toChange();
+        boolean hasText = entry.table.indexOf("FILE_") >= 0;
+        boolean isNamed = entry.table.name().startsWith("CH_") && entry.table.keyColumns().matches("(NAME_|ID_|BOOK_).*");
+        return !isNamed
+                || !change.isInsert() && !(hasText && change.updates("FILE_"))
+                || files.entrySet().stream()
+                        .filter(file -> (file.getKey() + ".").startsWith(entry.key[0] + "."))
+                        .anyMatch(file -> !hasText || file.getValue().equals(ModelFiles.hash(change.row().text("FILE_"))));
     }
 }

@@ -1,4 +1,12 @@
 package org.chancery.engine.signing;
+import org.chancery.engine.api.document.DocumentService;
+import java.util.function.Function;
+import org.chancery.engine.api.identity.CommandIdContext;
+import java.nio.charset.StandardCharsets;
+import java.util.function.BiFunction;
+import java.util.Set;
+import org.chancery.engine.api.task.StandardActionService;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -191,6 +199,60 @@ class CommandRecordMatcherTest {
                 application,
                 recordOf(application).withEvent("{\"for\":\"x\",\"type\":\"filed-on-behalf\"}"),
                 "filed-on-behalf");
+    }
+
+    /** Returns the record of a command under the id that {@link #compare} gives to the command. */
+    private ForgedRecord recordUnderOneId(ServiceCall command) {
+        return CommandIdContext.runWith(UUID.randomUUID(), () -> recordOf(command));
+    }
+
+    @Test
+    void leaderCannotAddAPersonalFieldToADecision() {
+        Map<String, Object> withoutReason = Map.of("verdict", "supplement", "score", 7);
+
+        assertRefused(decide(withoutReason), recordOf(decide(ASK_FOR_MORE)), "that the user has not entered");
+    }
+
+    @Test
+    void leaderCannotChangeARequestOrItsAnswer() {
+        engine.tasks().claim(AMR_LI, task);
+        ServiceCall ask = command("standard-actions.ask-colleague", AMR_LI, task, AMR_WANG, true, "Agreed?");
+        assertThat(compare(ask, recordUnderOneId(ask))).isEmpty();
+        assertRefused(
+                ask,
+                recordUnderOneId(command("standard-actions.ask-colleague", AMR_LI, task, AMR_WANG, false, "Agreed?")),
+                "member kind");
+
+        engine.components().local().invoke(ask);
+        String request = engine.service(StandardActionService.class).options(AMR_LI, task).requests().getFirst().id();
+        BiFunction<StandardActionService.State, String, ServiceCall> answer =
+                (result, text) -> command("standard-actions.answer", AMR_WANG, number, request, result, text);
+        ServiceCall refusal = answer.apply(StandardActionService.State.REJECTED, "No");
+
+        assertThat(compare(refusal, recordUnderOneId(refusal))).isEmpty();
+        assertRefused(refusal, recordUnderOneId(answer.apply(StandardActionService.State.APPROVED, "No")), "member result");
+        assertRefused(refusal, recordUnderOneId(answer.apply(StandardActionService.State.REJECTED, "Yes")), "has written");
+        assertRefused(
+                refusal,
+                recordUnderOneId(refusal).withEvent("{\"set\":{\"name\":\"x\"},\"type\":\"entered\"}"),
+                "that the user has not entered");
+    }
+
+    @Test
+    void leaderCannotChangeOrAddACommentOrADocument() {
+        Function<String, ServiceCall> comment = text -> command("documents.comment", AMR_LI, number, text, List.of(), Set.of());
+        Function<String, ServiceCall> attach = text ->
+                command("documents.attach", FOUNDER, number, "", "plan.txt", text.getBytes(StandardCharsets.UTF_8), Set.of());
+        for (String text : List.of("One", "Two")) { // stores the content, so that each later upload has one record
+            engine.service(DocumentService.class)
+                    .withdrawDocument(FOUNDER, number, (String) engine.components().local().invoke(attach.apply(text)));
+        }
+
+        for (Function<String, ServiceCall> write : List.of(comment, attach)) {
+            assertThat(compare(write.apply("One"), recordUnderOneId(write.apply("One")))).isEmpty();
+            assertRefused(write.apply("One"), recordUnderOneId(write.apply("Two")), "has written");
+        }
+        assertRefused(command("tasks.claim", AMR_LI, task), recordUnderOneId(comment.apply("One")), "writes to CH_COMMENT");
     }
 
     @ParameterizedTest

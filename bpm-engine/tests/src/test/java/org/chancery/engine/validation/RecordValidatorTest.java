@@ -1,4 +1,6 @@
 package org.chancery.engine.validation;
+import java.util.function.Function;
+import org.chancery.engine.api.task.StandardActionService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -319,6 +321,38 @@ class RecordValidatorTest {
     }
 
     @Test
+    void memberOfAnotherTypeMeansTheSameToEveryRule() {
+        complete(AMR_LI, ASK_FOR_MORE);
+        member.follow();
+
+        assertRejected(
+                unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"mapping\":1,\"type\":\"variable\"}"),
+                Rule.EVENTS,
+                "no step sets the variables [verdict]");
+        assertRejected(unsignedEvent("{\"mapping\":null,\"type\":\"variable\"}"), Rule.FORMAT, "null");
+        assertRejected(unsignedEvent("{\"model\":\"x\",\"type\":\"variable\"}"), Rule.FORMAT, "without its process");
+    }
+
+    @Test
+    void ownerCannotWriteOrApproveInAnotherOrganisationsName() {
+        String task = engine.task(AMR_LI, number);
+        engine.tasks().claim(AMR_LI, task);
+        StandardActionService actions = engine.service(StandardActionService.class);
+        actions.askColleague(AMR_LI, task, TestActors.AMR_WANG, true, "Agreed?");
+        member.follow();
+        String request = actions.options(AMR_LI, task).requests().getFirst().id();
+        Function<RowImage, LedgerEntry> write = row -> member.sign(eventOnly("{\"type\":\"changed\"}").withRow(row), LIAR);
+        Map<String, Object> comment = Map.of(
+                "CASE_NUMBER_", number, "ID_", "new", "CIPHERTEXT_", new byte[1], "BY_", AMR_LI.personId(), "ORG_", "amr", "AT_", 1);
+        Map<String, Object> altered = Map.of("CASE_NUMBER_", number, "ID_", request, "CIPHERTEXT_", new byte[1]);
+        Map<String, Object> approval = Map.of("CASE_NUMBER_", number, "NUMBER_", 1, "STATE_", "APPROVED");
+
+        assertRejected(write.apply(ForgedRecord.row(Change.INSERT, "CH_COMMENT", comment)), Rule.AUTHORITY, "the author");
+        assertRejected(write.apply(ForgedRecord.row(Change.UPDATE, "CH_COMMENT", altered)), Rule.AUTHORITY, "the author");
+        assertRejected(write.apply(ForgedRecord.row(Change.UPDATE, "CH_TASK_REQUEST", approval)), Rule.ROWS, "its requests");
+    }
+
+    @Test
     void ownerCannotChangeItsOwnAnswersAfterwardsEither(@TempDir Path directory) {
         member.close();
         member = new ValidatingMember(
@@ -451,7 +485,7 @@ class RecordValidatorTest {
         assertRejected(
                 member.sign(own.withEvent("{\"role\":\"ADMINISTRATOR\",\"type\":\"modified\"}"), LIAR),
                 Rule.APPROVAL,
-                "approve repair " + number);
+                "approve repair " + own.opened().header().path("case").asString(""));
         assertRejected(
                 member.sign(own.withEvent("{\"shard\":true,\"type\":\"ledger-added\"}"), LIAR),
                 Rule.SHARED_CHANGE,
@@ -473,6 +507,13 @@ class RecordValidatorTest {
                 member.sign(release.withColumn("ACT_RE_PROCDEF", "KEY_", _ -> "land"), LIAR),
                 Rule.ROWS,
                 "does not belong to the release");
+        assertRejected(
+                member.sign(
+                        release.replace("\"process\":\"licence\"", "\"process\":\"land\"")
+                                .withColumn("ACT_RE_PROCDEF", "KEY_", _ -> "land"),
+                        LIAR),
+                Rule.ROWS,
+                "ACT_RE_PROCDEF does not belong to the release");
         assertRejected(member.sign(release, "market", Optional.of(LIAR)), Rule.AUTHORITY, "owns the service");
 
         assertThat(member.validate(member.sign(release, LIAR))).isEmpty();

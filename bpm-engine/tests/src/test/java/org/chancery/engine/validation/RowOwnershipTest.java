@@ -1,4 +1,7 @@
 package org.chancery.engine.validation;
+import org.chancery.engine.api.account.IdentityBindingService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.UserAccount;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -148,6 +151,57 @@ class RowOwnershipTest {
                 Rule.AUTHORITY,
                 "CH_STAFF belongs to market",
                 update("CH_STAFF", Map.of("PERSON_ID_", AMR_LI.personId(), "ORG_", "psb")));
+    }
+
+    @Test
+    void organisationCannotTakeAnIdBeforeItsOwnerUsesIt() {
+        UUID id = UUID.randomUUID();
+        String citizen = member.scopeOf("portal").personId(id);
+        String clerk = member.scopeOf("market").personId(id);
+
+        assertRejected(Rule.AUTHORITY, "belongs to portal", account(citizen, "psb", 1));
+        assertRejected(Rule.AUTHORITY, "belongs to market", account(clerk, "psb", 1));
+        assertRejected(
+                Rule.AUTHORITY,
+                "belongs to portal",
+                insert("CH_FEDERATED_ACCOUNT", Map.of("PERSON_", citizen, "ACCOUNT_", SECRET)));
+        assertThat(write(account(member.scopeOf(LIAR).personId(id), "psb", 1))).isEmpty();
+    }
+
+    @Test
+    void organisationVouchesOnlyForTheFilesThatItsOwnNodeHasRendered() {
+        Map<String, Object> file = new HashMap<>(Map.of("HASH_", "x", "CASE_", number, "NAME_", "licence.pdf", "ISSUED_ON_", 1));
+        file.putAll(Map.of("DEPARTMENT_", "amr", "CHECK_PATH_", "", "RECORD_", "x"));
+
+        assertRejected(Rule.AUTHORITY, "belongs to portal", insert("CH_ISSUED_FILE", file));
+        file.put("NODE_", "market");
+        assertRejected(Rule.AUTHORITY, "belongs to market", insert("CH_ISSUED_FILE", file));
+    }
+
+    @Test
+    void accountFromBeforeTheLedgerWasSharedBelongsToItsDepartment(@TempDir Path directory) {
+        Actor administrator = TestActors.person("p-early", "amr", Actor.Role.ADMINISTRATOR);
+        engine.service(IdentityBindingService.class).recordProviderIdentity(administrator, UserAccount.Profile.unverified(Map.of("und", "Early")));
+        member.close();
+        member = new ValidatingMember(engine.ledger, directory, MEMBERS);
+        ForgedRecord planted = blank.withRow(passkey(administrator.personId()));
+
+        assertThat(member.validate(member.sign(planted, "portal"))).map(Violation::detail).contains("a row of CH_PASSKEY belongs to market");
+        assertThat(member.validate(member.sign(planted, "market"))).isEmpty();
+    }
+
+    private static RowImage signOut(String node) {
+        Map<String, Object> values = new HashMap<>(Map.of("ID_", node, "NODE_", node, "AT_", 1, "TIMES_", 1));
+        values.putAll(Map.of("AUTH_METHOD_", "PASSWORD", "OUTCOME_", "SIGNED_OUT", "NETWORK_", SECRET));
+        values.putAll(Map.of("PERSON_", AMR_LI.personId(), "LOGIN_", "session"));
+        return insert("CH_LOGIN", values);
+    }
+
+    @Test
+    void organisationReportsLoginsOnlyInItsOwnNodesName() {
+        assertRejected(Rule.AUTHORITY, "CH_LOGIN belongs to market", signOut("market"));
+        assertRejected(Rule.AUTHORITY, "CH_LOGIN belongs to portal", signOut("unknown"));
+        assertThat(write(signOut(LIAR))).isEmpty();
     }
 
     @Test

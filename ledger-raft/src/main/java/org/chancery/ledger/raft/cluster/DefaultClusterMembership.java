@@ -1,4 +1,5 @@
 package org.chancery.ledger.raft.cluster;
+import java.security.cert.X509Certificate;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -140,9 +141,8 @@ public final class DefaultClusterMembership implements ClusterMembership {
                 new TreeMap<>(toSignedChange(change, proposed, confirmed).toFields());
         if (MembershipChangeApplier.revokesKey(change)) {
             try {
-                GroupKeyRing.WrappedGeneration groupKey = GroupKeyRing.newGeneration(
-                        MembershipChangeApplier.apply(nodes.current(), change).nodes().stream()
-                                .collect(Collectors.toMap(NodeEntry::id, NodeEntry::certificate)));
+                GroupKeyRing.WrappedGeneration groupKey = GroupKeyRing.newGeneration(certificatesOf(MembershipChangeApplier.apply(nodes.current(), change)));
+                fields.put(REPEATABLE_KEYS, true);
                 fields.put(GENERATION, groupKey.generation());
                 fields.put(KEYS, groupKey.wrapped());
             } catch (MembershipChangeApplier.RejectedException e) {
@@ -150,6 +150,10 @@ public final class DefaultClusterMembership implements ClusterMembership {
             }
         }
         return fields;
+    }
+
+    private static Map<String, X509Certificate> certificatesOf(ClusterFile list) {
+        return list.nodes().stream().collect(Collectors.toMap(NodeEntry::id, NodeEntry::certificate));
     }
 
     /** See {@code NodeAndKeyObserver.onEntry}. */
@@ -208,7 +212,8 @@ public final class DefaultClusterMembership implements ClusterMembership {
             apply(
                     signed.get().change(),
                     MembershipChangeApplier.apply(list, signed.get().change()),
-                    parseGroupKey(fields));
+                    parseGroupKey(fields),
+ fields.containsKey(REPEATABLE_KEYS));
         } catch (MembershipChangeApplier.RejectedException e) {
             LOG.error(
                     "Ignoring an invalid membership change in the log: {}. Find out which node wrote it, and"
@@ -217,7 +222,7 @@ public final class DefaultClusterMembership implements ClusterMembership {
         }
     }
 
-    private void apply(MembershipChange change, ClusterFile next, Optional<GroupKeyRing.WrappedGeneration> groupKey)
+    private void apply(MembershipChange change, ClusterFile next, Optional<GroupKeyRing.WrappedGeneration> groupKey, boolean repeatable)
             throws MembershipChangeApplier.RejectedException {
         boolean stays = next.findNode(slot.id()).isPresent();
         if (MembershipChangeApplier.revokesKey(change)
@@ -227,7 +232,7 @@ public final class DefaultClusterMembership implements ClusterMembership {
             throw new MembershipChangeApplier.RejectedException("no-key", Map.of());
         }
         if (stays && MembershipChangeApplier.revokesKey(change)) {
-            installGroupKey(groupKey.orElseThrow());
+            installGroupKey(groupKey.orElseThrow(), repeatable ? certificatesOf(next) : Map.of());
         }
         boolean wasLogOnly = isLogOnly(slot.id());
         nodes.update(next);
@@ -251,11 +256,13 @@ public final class DefaultClusterMembership implements ClusterMembership {
     /**
      * Installs the new group key. On failure the member keeps replicating, and its engine reports unreadable entries.
      */
-    private void installGroupKey(GroupKeyRing.WrappedGeneration groupKey) {
+    private void installGroupKey(GroupKeyRing.WrappedGeneration groupKey, Map<String, X509Certificate> recipients) {
         try {
-            keys.installGroupKey(slot.id(), groupKey);
+            keys.installGroupKey(slot.id(), groupKey, recipients);
         } catch (LedgerException.Unreadable e) {
-            LOG.error("Cannot unwrap the new group key {} on this node", groupKey.generation(), e);
+            LOG.error(
+                    "Cannot use the new group key {}. If all nodes say so, they keep the old key: renew a node to replace it",
+                    groupKey.generation(), e);
         }
     }
 

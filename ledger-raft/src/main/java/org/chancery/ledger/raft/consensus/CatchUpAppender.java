@@ -1,4 +1,7 @@
 package org.chancery.ledger.raft.consensus;
+import org.chancery.ledger.raft.storage.DurableStateMachine;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -54,6 +57,17 @@ public final class CatchUpAppender extends GrpcLogAppender {
     private CatchUpAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
         super(leader, state, follower);
         announcesCommits = leader.getRaftServer().getProperties().getBoolean(ANNOUNCE_COMMITS, false);
+    }
+
+    @Override
+    public GrpcServicesImpl getServerRpc() {
+        return VoteReplyFilter.unwrap(getServer().getRaftServer().getServerRpc());
+    }
+
+    /** Ignores a term from which no later election could count on. */
+    @Override
+    public boolean onFollowerTerm(long term) {
+        return DurableStateMachine.isPlausible(term) && super.onFollowerTerm(term);
     }
 
     @Override
@@ -149,7 +163,7 @@ public final class CatchUpAppender extends GrpcLogAppender {
                 && getServer().getRaftConf().getPeer(getFollowerId()) == null;
     }
 
-    /** The gRPC transport with this appender; Ratis instantiates it by class name. */
+    /** The gRPC transport with this appender and the {@link VoteReplyFilter}; Ratis instantiates it by class name. */
     public static final class Rpc implements RpcType {
 
         @Override
@@ -160,6 +174,11 @@ public final class CatchUpAppender extends GrpcLogAppender {
         @Override
         public RpcFactory newFactory(Parameters parameters) {
             return new GrpcFactory(parameters) {
+                @Override
+                public GrpcServices newRaftServerRpc(RaftServer server) {
+                    return VoteReplyFilter.wrap(super.newRaftServerRpc(server));
+                }
+
                 @Override
                 public LogAppender newLogAppender(
                         RaftServer.Division leader, LeaderState state, FollowerInfo follower) {

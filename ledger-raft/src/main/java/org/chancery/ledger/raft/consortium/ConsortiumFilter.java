@@ -1,4 +1,6 @@
 package org.chancery.ledger.raft.consortium;
+import java.util.stream.Stream;
+import java.nio.file.Files;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -47,10 +49,13 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
     private static final int MAX_DETAIL_LENGTH = 500;
     private static final Duration SIBLING_TIMEOUT = Duration.ofSeconds(1);
 
+    private static final String CONFIRMED_FORK = "confirmed-fork.txt";
+
     private final String origin;
     private final LogStore store;
     private final GroupCipher cipher;
     private final Path stateDirectory;
+    private final Path confirmedFork;
     private final RejectedEntryStore rejected;
     private final ProposerLog proposers = new ProposerLog();
 
@@ -58,6 +63,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
     private final List<Leaf> accepted = new ArrayList<>();
 
     private volatile Optional<MemberRoster> roster = Optional.empty();
+    private volatile List<MemberRoster> rosters = List.of();
     private Optional<EntryValidator> validator = Optional.empty();
     private volatile Supplier<Optional<LogStore>> sibling = Optional::empty;
     private long nextSave;
@@ -68,11 +74,12 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         this.store = store;
         this.cipher = cipher;
         this.stateDirectory = directory.validatorState();
+        this.confirmedFork = directory.rejectedEntries().resolve(CONFIRMED_FORK);
         this.rejected = new RejectedEntryStore(directory.rejectedEntries(), clock);
         for (int number = 1; store.find(RosterRecord.id(number)).isPresent(); number++) {
             Leaf leaf =
                     store.leaf(store.find(RosterRecord.id(number)).orElseThrow().index());
-            roster = RosterRecord.parse(leaf).map(SignedRoster::roster);
+            RosterRecord.parse(leaf).ifPresent(this::activate);
         }
     }
 
@@ -87,6 +94,16 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
 
     public Optional<MemberRoster> roster() {
         return roster;
+    }
+
+    /** See {@link Consortium#rosters}. */
+    public List<MemberRoster> rosters() {
+        return rosters;
+    }
+
+    private void activate(SignedRoster signed) {
+        rosters = Stream.concat(rosters.stream(), Stream.of(signed.roster())).toList();
+        roster = Optional.of(signed.roster());
     }
 
     @Override
@@ -109,10 +126,14 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
         rejected.add(other, Optional.empty(), sanitize(new Violation(Rule.FORK, detail)));
     }
 
-    /** Returns whether a voter, which may be stopped, has evidence of a fork. */
-    public static boolean hasFoundFork(VoterDirectory directory) {
-        return new RejectedEntryStore(directory.rejectedEntries(), Clock.systemUTC())
-                .entries().stream().anyMatch(entry -> entry.violation().rule() == Rule.FORK);
+    /** Notes on disk that this voter stops, because so many logs differ from its own that one of them is honest. */
+    public void confirmFork(String reason) {
+        DataFiles.writeDurably(confirmedFork, reason + "\n");
+    }
+
+    /** Returns whether a voter has ever stopped for a fork, since its history was last set aside. */
+    public static boolean hasConfirmedFork(VoterDirectory directory) {
+        return Files.exists(directory.rejectedEntries().resolve(CONFIRMED_FORK));
     }
 
     /** See {@link Consortium#rejectedEntries}. */
@@ -263,7 +284,7 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
                 ? Optional.of("it is not a roster's record")
                 : signed.get().findProblem(origin, roster);
         if (problem.isEmpty()) {
-            roster = signed.map(SignedRoster::roster);
+            activate(signed.orElseThrow());
             closeValidator(); // the rules may have changed
         }
         return problem.map(detail -> new Violation(Rule.ROSTER, detail));

@@ -48,7 +48,7 @@ final class DefaultConsortium implements Consortium {
     private final ReadWriteLock rosterLock = new ReentrantReadWriteLock();
 
     /** Answers while the voter is stopped, so that a command fails as it would without a consortium. */
-    private volatile Optional<MemberRoster> lastRoster = Optional.empty();
+    private volatile List<MemberRoster> lastRosters = List.of();
 
     private volatile String lastProblem = "";
     private byte[] secret = new byte[0];
@@ -64,8 +64,13 @@ final class DefaultConsortium implements Consortium {
 
     @Override
     public Optional<MemberRoster> roster() {
-        slot.running().ifPresent(voter -> lastRoster = voter.consortium().roster());
-        return lastRoster;
+        return rosters().reversed().stream().findFirst();
+    }
+
+    @Override
+    public List<MemberRoster> rosters() {
+        slot.running().ifPresent(voter -> lastRosters = voter.consortium().rosters());
+        return lastRosters;
     }
 
     @Override

@@ -19,18 +19,18 @@ public final class ForkRecovery {
     private ForkRecovery() {}
 
     /**
-     * Moves the log and all that was derived from it into a new directory. That includes what the node's witness has
-     * cosigned, so the caller must know that this history has no receipts. Keys stay in place. Repeat it after a failure.
+     * Moves the log, the subject keys and all that was derived from them into a new directory. That includes what the node's witness has
+     * cosigned, so the caller must know that this history has no receipts. The node's own keys stay in place. Repeat it after a failure.
      *
      * @return that directory
-     * @throws LedgerException.Unavailable if the node has no evidence of a fork
+     * @throws LedgerException.Unavailable if the node has not stopped for a fork. One peer's claim is not enough.
      */
     public static Path setHistoryAside(LedgerNodeConfig config, Clock clock) {
         GroupTopology topology = GroupTopology.of(config);
         VoterDirectory voter = topology.localVoters().getFirst().directory();
-        if (!ConsortiumFilter.hasFoundFork(voter)) {
+        if (!ConsortiumFilter.hasConfirmedFork(voter)) {
             throw new LedgerException.Unavailable(
-                    "This node has found no fork, so it must keep its history. Nothing was changed");
+                    "This node has not stopped for a fork, so it must keep its history. Nothing was changed");
         }
         Path data = config.data();
         Path evidence = data.resolve("fork-" + clock.instant().getEpochSecond());
@@ -40,6 +40,10 @@ public final class ForkRecovery {
                 new RaftGroupStorage(voter, topology.membership().get().ledgerGroup())
                         .logDirectory()
                         .getParent(),
+                new RaftGroupStorage(voter, topology.membership().get().subjectKeyGroup())
+                        .logDirectory()
+                        .getParent(),
+                voter.subjectsDirectory(),
                 voter.store(),
                 voter.checkpoint(),
                 voter.validatorState(),

@@ -238,8 +238,8 @@ public final class GroupKeyManager {
     }
 
     /** Activates a group key generation received through the log. */
-    public synchronized void installGroupKey(String voter, GroupKeyRing.WrappedGeneration generation) {
-        groupKeys = groupKeys.install(member(voter), generation);
+    public synchronized void installGroupKey(String voter, GroupKeyRing.WrappedGeneration generation, Map<String, X509Certificate> recipients) {
+        groupKeys = groupKeys.install(member(voter), generation, recipients);
     }
 
     /** All generations, wrapped for a node that joins. */

@@ -97,9 +97,15 @@ public final class GroupKeyRing {
         Map<Long, byte[]> fresh = new LinkedHashMap<>();
         addGeneration(fresh);
         String name = HexFormat.of().toHexDigits(fresh.keySet().iterator().next());
-        byte[] secret = fresh.values().iterator().next();
+        return wrapForAll(name, fresh.values().iterator().next(), members);
+    }
+
+    static WrappedGeneration wrapForAll(String name, byte[] secret, Map<String, X509Certificate> members) {
         Map<String, String> wrapped = new TreeMap<>();
-        members.forEach((id, certificate) -> wrapped.put(id, wrap(MemberKey.publicKey(certificate), name, id, secret)));
+        members.forEach((id, certificate) -> wrapped.put(
+                id,
+                Base64.getEncoder()
+                        .encodeToString(MemberKey.wrapRepeatably(MemberKey.publicKey(certificate), info(name, id), secret))));
         return new WrappedGeneration(name, wrapped);
     }
 
@@ -120,9 +126,11 @@ public final class GroupKeyRing {
     /**
      * Persists and returns a key ring with the given generation as the active one.
      *
-     * @throws LedgerException.Unreadable if it is not wrapped for this member
+     * @param recipients the members that must have received the same key, so that either all of them install it or none
+     *     does; empty for a generation from release 1.0.0
+     * @throws LedgerException.Unreadable if it is not wrapped for this member and for those
      */
-    GroupKeyRing install(Member member, WrappedGeneration generation) {
+    GroupKeyRing install(Member member, WrappedGeneration generation, Map<String, X509Certificate> recipients) {
         long id = HexFormat.fromHexDigitsToLong(generation.generation());
         if (generations.containsKey(id)) {
             return this;
@@ -132,6 +140,10 @@ public final class GroupKeyRing {
                         "The group's key " + generation.generation() + " is not wrapped for " + member.id(), null));
         byte[] secret =
                 member.key().unwrap(Base64.getDecoder().decode(own), info(generation.generation(), member.id()));
+        if (!recipients.isEmpty() && !generation.equals(wrapForAll(generation.generation(), secret, recipients))) {
+            throw new LedgerException.Unreadable(
+                    "The members have not all received the same key " + generation.generation(), null);
+        }
         Map<Long, byte[]> all = new LinkedHashMap<>(generations);
         all.put(id, secret);
         write(all, List.of(member));

@@ -1,4 +1,5 @@
 package org.chancery.ledger.raft.membership;
+import java.nio.ByteBuffer;
 
 import static org.chancery.ledger.log.FileSigningKey.passwordFile;
 
@@ -115,8 +116,20 @@ public final class MemberKey {
 
     /** Encrypts for this member: the encapsulated key followed by the ciphertext. */
     public static byte[] wrap(byte[] publicKey, byte[] info, byte[] secret) {
+        return seal(hpke().setupBaseS(hpke().deserializePublicKey(publicKey), info), secret);
+    }
+
+    /**
+     * The same for a random secret, with an ephemeral key that is derived from it (RFC 9180 §7.1.3). Whoever knows the secret
+     * can therefore check what another member has received.
+     */
+    public static byte[] wrapRepeatably(byte[] publicKey, byte[] info, byte[] secret) {
+        byte[] seed = ByteBuffer.allocate(secret.length + publicKey.length + info.length).put(secret).put(publicKey).put(info).array();
+        return seal(hpke().setupBaseS(hpke().deserializePublicKey(publicKey), info, hpke().deriveKeyPair(seed)), secret);
+    }
+
+    private static byte[] seal(HPKEContextWithEncapsulation context, byte[] secret) {
         try {
-            HPKEContextWithEncapsulation context = hpke().setupBaseS(hpke().deserializePublicKey(publicKey), info);
             byte[] ciphertext = context.seal(new byte[0], secret);
             byte[] encapsulation = context.getEncapsulation();
             byte[] wrapped = Arrays.copyOf(encapsulation, encapsulation.length + ciphertext.length);

@@ -91,7 +91,7 @@ public sealed interface SubjectKeyChange {
             }
             return switch (kind) {
                 case 'k' -> new Create(readKeys(in, in.readUnsignedShort()));
-                case 'e' -> new Erase(in.readUTF());
+                case 'e' -> new Erase(SubjectKeyCodec.readSubject(in));
                 case 'r' -> new RollSegment();
                 default -> throw new IllegalArgumentException("unknown subject key change '" + kind + "'");
             };
@@ -103,7 +103,7 @@ public sealed interface SubjectKeyChange {
     private static SortedMap<String, byte[]> readKeys(DataInputStream in, int count) throws IOException {
         SortedMap<String, byte[]> keys = new TreeMap<>();
         for (int i = 0; i < count; i++) {
-            keys.put(in.readUTF(), in.readNBytes(in.readUnsignedByte()));
+            keys.put(SubjectKeyCodec.readSubject(in), in.readNBytes(in.readUnsignedByte()));
         }
         return keys;
     }

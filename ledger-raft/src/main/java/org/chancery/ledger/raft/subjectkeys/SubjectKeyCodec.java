@@ -82,7 +82,7 @@ final class SubjectKeyCodec {
         SortedMap<String, byte[]> keys = new TreeMap<>();
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(block));
         while (in.available() > 0) {
-            String subject = in.readUTF();
+            String subject = readSubject(in);
             byte[] key = new byte[in.readUnsignedByte()];
             if (key.length != 0 && key.length != KEY_BYTES) {
                 throw new IllegalArgumentException("it has a key of " + key.length + " bytes");
@@ -91,6 +91,15 @@ final class SubjectKeyCodec {
             keys.put(subject, key);
         }
         return keys;
+    }
+
+    /** @throws IllegalArgumentException if the subject is so long that it might not fit its length field when written */
+    static String readSubject(DataInputStream in) throws IOException {
+        String subject = in.readUTF();
+        if (subject.length() > Character.MAX_VALUE / 3) {
+            throw new IllegalArgumentException("it has a subject of " + subject.length() + " characters");
+        }
+        return subject;
     }
 
     /** Finds a key or tombstone in a valid block, without decoding the other subjects. */

@@ -204,11 +204,14 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
     }
 
     /**
-     * Handles three requests: an empty read barrier, a table chunk (see {@link SubjectKeyTransfer}), or a check that
-     * everything up to an index (8 bytes) has been purged.
+     * Handles four requests: an empty read barrier, a table chunk (see {@link SubjectKeyTransfer}), a slice (see
+     * {@link SubjectKeyComparator}), or a check that everything up to an index (8 bytes) has been purged.
      */
     @Override
     public CompletableFuture<Message> query(Message request) {
+        if (SubjectKeyComparator.isRequest(request.getContent())) {
+            return CompletableFuture.completedFuture(Message.valueOf(SubjectKeyComparator.handle(request.getContent(), table)));
+        }
         ByteBuffer payload = request.getContent().asReadOnlyByteBuffer();
         return CompletableFuture.completedFuture(
                 switch (payload.remaining()) {

@@ -1,4 +1,8 @@
 package org.chancery.ledger.raft.subjectkeys;
+import java.util.Objects;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.Hash;
+import java.util.stream.Collectors;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -192,6 +196,42 @@ public final class SubjectKeyTable {
                                                 ? mayErase.test(copied.getKey())
                                                 : !own.containsKey(copied.getKey())
                                                         && copied.getValue().length == SubjectKeyChange.KEY_BYTES));
+    }
+
+    /**
+     * Some consecutive subjects of the table.
+     *
+     * @param applied the index of the last Raft entry that the table included
+     * @param digest of those subjects, with their keys and tombstones
+     * @param next the subject that follows them; empty at the end of the table
+     */
+    public record Slice(long applied, Hash digest, String next) {}
+
+    /** Returns the first subjects from this one on, up to a limit. */
+    synchronized Slice slice(String from, int limit) {
+        SortedMap<String, byte[]> keys = new TreeMap<>();
+        try {
+            String first = Objects.requireNonNullElse(blocksByFirstSubject.floorKey(from), from);
+            for (Block block : blocksByFirstSubject.tailMap(first).values()) {
+                if (keys.size() > limit) {
+                    break;
+                }
+                keys.putAll(SubjectKeyCodec.decodeBlock(read(block)).tailMap(from));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        unsaved.tailMap(from).entrySet().stream()
+                .limit(limit + 1L)
+                .forEach(change -> keys.merge(change.getKey(), change.getValue(), SubjectKeyTable::merge));
+        String listing = keys.entrySet().stream()
+                .limit(limit)
+                .map(key -> Sha256.base64Url(key.getKey()) + Sha256.base64Url(key.getValue()))
+                .collect(Collectors.joining());
+        return new Slice(
+                applied.getIndex(),
+                new Hash(Sha256.of(listing)),
+                keys.keySet().stream().skip(limit).findFirst().orElse(""));
     }
 
     /** Replaces the whole content with that of a table that is no longer used. */

@@ -1,4 +1,9 @@
 package org.chancery.ledger.raft.voter;
+import org.chancery.ledger.raft.subjectkeys.SubjectKeyComparator;
+import java.util.Map;
+import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.UUID;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this voter's log with those of the other organisations. A lying leader can commit different entries on different
+ * Compares this voter's log and subject keys with those of the other organisations. A lying leader can commit different entries on different
  * voters, and Raft does not notice that.
  *
  * <p>A peer may lie about its log, so one that differs is only reported. Once more differ than the roster tolerates liars,
@@ -31,6 +36,8 @@ final class ForkDetector {
     private static final Logger LOG = LoggerFactory.getLogger(ForkDetector.class);
 
     private final RaftVoter voter;
+    private final SubjectKeyTable keys;
+    private final Map<String, SubjectKeyComparator> keyComparators = new ConcurrentHashMap<>();
     private final ConsortiumFilter consortium;
     private final Consumer<LedgerException> stop;
 
@@ -38,7 +45,8 @@ final class ForkDetector {
     private final Set<String> forks = new ConcurrentSkipListSet<>();
 
     /** @param stop stops the voter for this reason */
-    ForkDetector(RaftVoter voter, ConsortiumFilter consortium, Consumer<LedgerException> stop) {
+    ForkDetector(RaftVoter voter, SubjectKeyTable keys, ConsortiumFilter consortium, Consumer<LedgerException> stop) {
+ this.keys = keys;
         this.voter = voter;
         this.consortium = consortium;
         this.stop = stop;
@@ -51,22 +59,45 @@ final class ForkDetector {
             return;
         }
         long size = Math.min(head.size(), voter.store().size());
-        if (size == head.size() ? voter.store().root(size).equals(head.root()) : agrees(peer, size)) {
+        boolean sameLog = size == head.size() ? voter.store().root(size).equals(head.root()) : agrees(peer, size);
+        if (sameLog && hasSameKeys(peer)) {
             forks.remove(peer);
             return;
         }
         if (!forks.contains(peer)) {
-            keepEvidence(peer, findFirstDifference(peer, size));
+            if (sameLog) {
+                consortium.addFork(placeholder(peer, size), peer + " reports other subject keys than this node has");
+            } else {
+                keepEvidence(peer, findFirstDifference(peer, size));
+            }
             forks.add(peer);
         }
         if (forks.size()
                 > ByzantineQuorum.toleratedLiars(roster.orElseThrow().members().size())) {
-            String reason = "This node has stopped, because the logs of " + String.join(" and ", forks)
+            String reason = "This node has stopped, because the logs or keys of " + String.join(" and ", forks)
                     + " differ from its own. Nothing that has a receipt is lost. Recover together with the other"
                     + " organisations (docs/how-to/share-a-ledger.md)";
             LOG.error(reason);
+ consortium.confirmFork(reason);
             stop.accept(new LedgerException.Unavailable(reason));
         }
+    }
+
+    private boolean hasSameKeys(String peer) {
+        try {
+            return !keyComparators
+                    .computeIfAbsent(
+                            peer,
+                            _ -> new SubjectKeyComparator(keys, voter.peersOf(voter.membership().subjectKeyGroup()), peer))
+                    .compareNext();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Stands for evidence that is not an entry, or that the peer withholds. */
+    private static Leaf placeholder(String peer, long index) {
+        return new Leaf(index, 0, new UUID(0, 0), peer.getBytes(StandardCharsets.UTF_8), new byte[0]);
     }
 
     private boolean agrees(String peer, long size) {
@@ -99,7 +130,7 @@ final class ForkDetector {
             other = LeafTransfer.fetchLeaves(source(), ByteString.copyFromUtf8(peer), index)
                     .getFirst();
         } catch (IOException | RuntimeException withheld) {
-            other = new Leaf(index, 0, own.id(), peer.getBytes(StandardCharsets.UTF_8), new byte[0]);
+            other = placeholder(peer, index);
         }
         consortium.addFork(
                 other,

@@ -49,7 +49,7 @@ public final class RunningVoter implements AutoCloseable {
         this.peerHeads = nodes.map(list -> new PeerHeadPoller(
                 voter,
                 voter.membership().ledgerGroup(),
-                Optional.of(new ForkDetector(voter, consortium, slot::stopInBackground))));
+                Optional.of(new ForkDetector(voter, subjectKeyMachine.table(), consortium, slot::stopInBackground))));
         this.voter = voter;
         this.subjectKeyMachine = subjectKeyMachine;
         this.main = new LedgerReplica(voter, voter.membership().ledgerGroup(), voter.store(), signer);

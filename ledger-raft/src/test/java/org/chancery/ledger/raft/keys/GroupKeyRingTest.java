@@ -1,4 +1,8 @@
 package org.chancery.ledger.raft.keys;
+import java.security.cert.X509Certificate;
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.HashMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,6 +35,23 @@ class GroupKeyRingTest {
                 new AesGcmGroupCipher(GroupKeyRing.distribute(members("a", "b", "c"), false)).encrypt(RECORD, PLAIN);
         assertThat(new AesGcmGroupCipher(GroupKeyRing.distribute(members("c"), true)).decrypt(RECORD, encrypted))
                 .isEqualTo(PLAIN);
+    }
+
+    @Test
+    void newGenerationIsInstalledByAllMembersOrByNone() {
+        List<GroupKeyRing.Member> members = members("a", "b", "c");
+        GroupKeyRing ring = GroupKeyRing.distribute(members, false);
+        Map<String, X509Certificate> certificates = members.stream()
+                .collect(Collectors.toMap(GroupKeyRing.Member::id, member -> member.key().certificate()));
+        GroupKeyRing.WrappedGeneration honest = GroupKeyRing.newGeneration(certificates);
+        Map<String, String> wrapped = new HashMap<>(honest.wrapped());
+        wrapped.put("b", GroupKeyRing.wrapForAll(honest.generation(), new byte[32], certificates).wrapped().get("b"));
+        GroupKeyRing.WrappedGeneration split = new GroupKeyRing.WrappedGeneration(honest.generation(), wrapped);
+
+        for (GroupKeyRing.Member member : members) {
+            assertThatThrownBy(() -> ring.install(member, split, certificates)).hasMessageContaining("the same key");
+            assertThat(ring.install(member, honest, certificates).names()).endsWith(honest.generation());
+        }
     }
 
     @Test

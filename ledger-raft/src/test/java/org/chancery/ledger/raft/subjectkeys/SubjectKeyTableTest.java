@@ -1,4 +1,9 @@
 package org.chancery.ledger.raft.subjectkeys;
+import java.util.SortedMap;
+import org.chancery.ledger.Sha256;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.nio.ByteBuffer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -46,6 +51,35 @@ class SubjectKeyTableTest {
         assertThat(read.find("p-1").orElseThrow()).isEqualTo(table.find("p-1").orElseThrow());
         assertThat(read.isErased("p-2")).isTrue();
         assertThat(read.applied()).isEqualTo(TermIndex.valueOf(3, 6));
+    }
+
+    @Test
+    void comparisonFindsOneDifferentKeyWhateverIsSaved() throws IOException {
+        SortedMap<String, byte[]> keys = new TreeMap<>();
+        IntStream.range(10_000, 15_000).forEach(number -> keys.put("p-" + number, Sha256.of("key " + number)));
+        SubjectKeyTable peer = SubjectKeyTable.decode(table.encode());
+        SubjectKeyComparator comparator =
+                new SubjectKeyComparator(table, (_, request) -> SubjectKeyComparator.handle(request, peer), "peer");
+        Stream.of(table, peer).forEach(one -> one.apply(new SubjectKeyChange.Create(keys), TermIndex.valueOf(3, 7)));
+        table.save(root.resolve("keys"));
+        for (int slice = 0; slice < 4; slice++) {
+            assertThat(comparator.compareNext()).isFalse();
+        }
+
+        table.apply(new SubjectKeyChange.Create(new TreeMap<>(Map.of("p-9", Sha256.of("a")))), TermIndex.valueOf(3, 8));
+        assertThat(comparator.compareNext()).as("the peer is only behind").isFalse();
+        peer.apply(new SubjectKeyChange.Create(new TreeMap<>(Map.of("p-9", Sha256.of("b")))), TermIndex.valueOf(3, 8));
+
+        assertThat(List.of(comparator.compareNext(), comparator.compareNext(), comparator.compareNext(), comparator.compareNext()))
+                .containsExactly(false, false, true, true);
+    }
+
+    @Test
+    void subjectThatCouldNotBeSavedIsRefused() {
+        ByteBuffer change = ByteBuffer.allocate(40_004).put(SubjectKeyChange.VERSION).put((byte) 'e').putShort((short) 40_000);
+
+        assertThatThrownBy(() -> SubjectKeyChange.decode(ByteString.copyFrom(change.array())))
+                .hasMessageContaining("40000 characters");
     }
 
     @Test

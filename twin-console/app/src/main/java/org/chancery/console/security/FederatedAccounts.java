@@ -1,4 +1,5 @@
 package org.chancery.console.security;
+import java.util.function.Function;
 
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -20,8 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Creates accounts from an identity provider's claims. These accounts have no password, and their roles come from each
- * sign-in. The pseudonym depends only on issuer and subject (OpenID Connect Core §5.7), so it is the same on all nodes,
- * and a user name chosen at the provider cannot select a local account.
+ * sign-in. The pseudonym depends only on issuer and subject (OpenID Connect Core §5.7), so it is the same on all nodes
+ * of an organisation, and a user name chosen at the provider cannot select a local account.
  */
 final class FederatedAccounts {
 
@@ -33,11 +34,14 @@ final class FederatedAccounts {
     private static final String STAMP_PREFIX = "provider ";
 
     private final LoginProperties.Provider provider;
+    private final Function<UUID, String> personIds;
 
     /** Used in place of the password hash, so that logins end when the provider settings change. */
     private final String settingsStamp;
 
-    FederatedAccounts(LoginProperties.Provider provider) {
+    /** @param personIds returns the id of the person with this hash of issuer and subject */
+    FederatedAccounts(LoginProperties.Provider provider, Function<UUID, String> personIds) {
+        this.personIds = personIds;
         this.provider = provider;
         Stream<String> grants = provider.grants().stream()
                 .map(grant -> List.of(
@@ -53,7 +57,7 @@ final class FederatedAccounts {
 
     String pseudonym(String subject) {
         ByteBuffer hash = ByteBuffer.wrap(Sha256.of(provider.issuer() + "\n" + subject));
-        return "p-" + new UUID(hash.getLong(), hash.getLong());
+        return personIds.apply(new UUID(hash.getLong(), hash.getLong()));
     }
 
     /**

@@ -1,4 +1,8 @@
 package org.chancery.console.security;
+import org.chancery.engine.api.account.UserAccount;
+import tools.jackson.core.JacksonException;
+import org.chancery.ledger.MemberScope;
+import java.util.UUID;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -57,7 +61,16 @@ class LoginConfiguration {
                 person -> auditBuffer
                         .findFederatedAccount(person)
                         .or(() -> engine.logins().findFederatedAccount(person))
-                        .map(FederatedAccounts::fromJson));
+                        .flatMap(json -> parseFederated(person, json)));
+    }
+
+    /** On a shared ledger, another organisation may have stored anything. */
+    private static Optional<UserAccount> parseFederated(String person, String json) {
+        try {
+            return Optional.of(FederatedAccounts.fromJson(json)).filter(account -> account.actor().personId().equals(person));
+        } catch (JacksonException | NullPointerException unreadable) {
+            return Optional.empty();
+        }
     }
 
     /** Also enrols federated users as staff, as they have no local account. Both commands are idempotent. */
@@ -85,12 +98,22 @@ class LoginConfiguration {
         return new LoginTicketService(
                 new LoginTicketCipher(engine.ledger()),
                 accounts,
-                new FederatedAccounts(settings.provider()),
+                new FederatedAccounts(settings.provider(), id -> toPersonId(id, engine.ledger().memberScope(), accounts)),
                 new LoginStatusTracker(
                         peers, ticket -> hasStarted(logins, ticket), ticket -> hasEnded(logins, ticket), clock, idle),
                 clock,
                 new LoginTicketService.Limits(idle, settings.maxLifetime()),
                 environment.acceptsProfiles(Profiles.of("demo")));
+    }
+
+    /** A user who had signed in before the ledger was shared keeps their id. */
+    private static String toPersonId(UUID hash, MemberScope scope, AccountStore accounts) {
+        String earlier = MemberScope.ALL.personId(hash);
+        return scope.isPortal() || accounts.findLocal(earlier)
+                        .filter(account -> scope.ownsDepartment(account.access().organisation()))
+                        .isPresent()
+                ? earlier
+                : scope.personId(hash);
     }
 
     private static boolean hasStarted(LoginService logins, LoginTicket ticket) {

@@ -119,6 +119,7 @@ public final class PasskeyService implements PasskeySigner {
         return assertion
                 .flatMap(one -> logins.findPasskey(Sha256.base64Url(one.id())))
                 .flatMap(passkey -> accounts.findLocal(passkey.person())
+                        .filter(accounts::signsInHere)
                         .map(owner -> new Attempt(
                                 Optional.of(owner),
                                 verify(challenge, assertion.get(), passkey, owner)
@@ -215,7 +216,9 @@ public final class PasskeyService implements PasskeySigner {
 
     /** Returns whether the passkey is still valid for the account. */
     boolean isValid(Passkey passkey, UserAccount account) {
-        return tickets.matchesStamp(account, parseCredential(passkey).basis());
+        // Anyone knows the stamp of an account without a password, such as one that waits for its invitation.
+        return (account.access().isCitizen() || !account.passwordHash().isEmpty())
+                && tickets.matchesStamp(account, parseCredential(passkey).basis());
     }
 
     private boolean isBlocked(Passkey passkey) {

@@ -1,4 +1,5 @@
 package org.chancery.console.security;
+import org.chancery.ledger.MemberScope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,7 +33,7 @@ class FederatedAccountsTest {
 
     private static FederatedAccounts forIssuer(String issuer, Grant... grants) {
         return new FederatedAccounts(
-                new Provider(issuer, "chancery", Path.of(""), "", false, "citizen_id", "", List.of(grants)));
+                new Provider(issuer, "chancery", Path.of(""), "", false, "citizen_id", "", List.of(grants)), MemberScope.ALL::personId);
     }
 
     private static Map<String, Object> clerkOf(String... groups) {

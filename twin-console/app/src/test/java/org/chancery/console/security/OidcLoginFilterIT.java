@@ -1,4 +1,5 @@
 package org.chancery.console.security;
+import org.chancery.ledger.MemberScope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -153,7 +154,7 @@ class OidcLoginFilterIT {
         LoginTicketService tickets = new LoginTicketService(
                 new TwoNodeLoginFixture.FakeGroupCipher(),
                 accounts,
-                new FederatedAccounts(settings),
+                new FederatedAccounts(settings, MemberScope.ALL::personId),
                 new LoginStatusTracker(none, ticket -> false, ticket -> false, clock, idle),
                 clock,
                 new LoginTicketService.Limits(idle, idle),

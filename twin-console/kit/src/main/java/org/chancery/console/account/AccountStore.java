@@ -30,4 +30,9 @@ public interface AccountStore {
 
     /** Returns the enabled accounts of staff and workers. */
     List<UserAccount> staff();
+
+    /** Returns whether the account is this organisation's. On a shared ledger, no other signs in on this node. */
+    default boolean signsInHere(UserAccount account) {
+        return true;
+    }
 }

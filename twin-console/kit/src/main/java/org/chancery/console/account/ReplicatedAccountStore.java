@@ -42,16 +42,16 @@ public final class ReplicatedAccountStore implements AccountStore {
     public Optional<UserAccount> findByUsername(String username) {
         return read(
                 "user " + UserAccount.normalize(username),
-                () -> engine.accounts().findByUsername(username).filter(this::isOwn));
+                () -> engine.accounts().findByUsername(username).filter(this::signsInHere));
     }
 
     @Override
     public Optional<UserAccount> findBySubject(String subject) {
-        return engine.accounts().findByProviderSubject(subject).filter(this::isOwn);
+        return engine.accounts().findByProviderSubject(subject).filter(this::signsInHere);
     }
 
-    /** On a shared ledger, only this node's own users sign in here. */
-    private boolean isOwn(UserAccount account) {
+    @Override
+    public boolean signsInHere(UserAccount account) {
         return engine.ledger().memberScope().ownsDepartment(account.access().organisation());
     }
 

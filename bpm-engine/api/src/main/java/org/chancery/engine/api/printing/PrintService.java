@@ -68,13 +68,13 @@ public interface PrintService {
 
     /**
      * Stores a file in the ledger, encrypted with its subjects' keys. Does nothing if {@link #findFile} finds one, so
-     * that the first of two simultaneous downloads wins.
+     * that the first of two simultaneous downloads wins. On a shared ledger, each organisation finds only its own files.
      *
      * @param content up to {@link #MAX_FILE_BYTES}
      * @throws EngineException.NotPermitted if a subject has been erased
      */
     @Permission(NODE)
-    @Command("printing.store-file")
+    @Command(value = "printing.store-file", executor = Command.Executor.ORIGIN)
     void storeFile(
             Actor downloader, @RouteByCase String caseNumber, IssuedFile file, Set<String> subjects, byte[] content);
 

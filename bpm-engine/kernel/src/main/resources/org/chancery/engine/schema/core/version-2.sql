@@ -83,5 +83,8 @@ create table CH_FONT_INCIDENT (
     primary key (CASE_, NAME_)
 );
 
--- The department of an account, in clear, so that other organisations can tell whose row it is. Only on a shared ledger.
+-- The department of an account, in clear, so that other organisations can tell whose row it is.
 alter table CH_ACCOUNT add column ORG_ varchar(64);
+
+-- The node that has rendered a file. Other organisations render their own. Only on a shared ledger.
+alter table CH_ISSUED_FILE add column NODE_ varchar(255);

@@ -1,4 +1,5 @@
 package org.chancery.engine.spi.conformance;
+import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 import java.util.HashMap;
@@ -90,7 +91,7 @@ public interface ModuleChecker {
 
         /** Returns a member; empty if it is missing or not a string. */
         public String text(String member) {
-            return members.get(member) instanceof String text ? text : "";
+            return textOf(members.get(member));
         }
     }
 
@@ -106,4 +107,12 @@ public interface ModuleChecker {
             String template,
             Map<String, String> properties,
             Map<String, Object> facts) {}
+
+    /**
+     * Reads a member as text, exactly as the engine does. Otherwise a number in place of a string could mean one thing to
+     * the organisation that signs a record, and another to the checker.
+     */
+    static String textOf(@Nullable Object member) {
+        return member instanceof String || member instanceof Number || member instanceof Boolean ? member.toString() : "";
+    }
 }

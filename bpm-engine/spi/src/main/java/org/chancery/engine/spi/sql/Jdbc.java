@@ -1,4 +1,6 @@
 package org.chancery.engine.spi.sql;
+import org.chancery.ledger.LedgerException;
+import org.chancery.engine.spi.cases.EngineRuntime;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -40,12 +42,19 @@ public final class Jdbc {
         }
     }
 
+    /** On a shared ledger, leaves out a row that cannot be read; see {@link EngineRuntime#onUnreadableRow}. */
     public static <T> List<T> query(Connection connection, String sql, RowReader<T> row, @Nullable Object... values) {
         try (PreparedStatement statement = prepare(connection, sql, values);
                 ResultSet resultSet = statement.executeQuery()) {
             List<T> rows = new ArrayList<>();
             while (resultSet.next()) {
-                rows.add(row.read(resultSet));
+                try {
+                    rows.add(row.read(resultSet));
+                } catch (EngineException | LedgerException unavailable) {
+                    throw unavailable;
+                } catch (RuntimeException unreadable) {
+                    EngineRuntime.INSTANCE.onUnreadableRow(connection, unreadable);
+                }
             }
             return rows;
         } catch (SQLException e) {

@@ -1,4 +1,9 @@
 package org.chancery.features.access.engine;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
+import org.chancery.ledger.Violation;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
 
 import java.sql.Connection;
 import java.util.List;
@@ -20,7 +25,7 @@ import org.chancery.features.access.TrackerService;
 import org.chancery.features.access.VaultService;
 
 /** Connects access policies, logs, consents and vaults to the engine. */
-public final class AccessModule implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension {
+public final class AccessModule implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension, RowRuleExtension {
 
     @Override
     public String id() {
@@ -89,5 +94,17 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
                 "CH_ACCESS_ENTRY",
                 "exists (select 1 from CH_ACCESS_ENTRY later"
                         + " where later.LOG_ = CH_ACCESS_ENTRY.LOG_ and later.NUMBER_ > CH_ACCESS_ENTRY.NUMBER_)"));
+    }
+
+    /** The officers approve a policy's file, so its row must be for the register or service that the file names. */
+    @Override
+    public void checkRows(RecordedRows record) throws InvalidRecordException {
+        for (RowChange change : record.changes("CH_ACCESS_POLICY")) {
+            AccessPolicy policy = AccessPolicy.parse(change.row().text("FILE_"), change.row().text("DMN_"));
+            InvalidRecordException.require(
+                    change.row().text("TARGET_").equals(AccessPolicy.target(policy.register(), policy.service())),
+                    Violation.Rule.ROWS,
+                    "it applies a policy to something else");
+        }
     }
 }

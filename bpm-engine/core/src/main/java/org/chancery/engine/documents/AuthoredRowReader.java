@@ -1,0 +1,31 @@
+package org.chancery.engine.documents;
+import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
+import java.util.Optional;
+import org.chancery.engine.rowimage.RowImage;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/** Reads the comments and documents in another organisation's record, which this node's database does not have yet. */
+public record AuthoredRowReader(SubjectKeyStore keys) {
+
+    /** Returns the text of a new row of {@code CH_COMMENT}; empty if it cannot be read. */
+    public Optional<String> readComment(RowImage row) {
+        return decrypt(row, CommentStore.encryptionContext((String) row.value("CASE_NUMBER_"), (String) row.value("ID_")))
+                .map(text -> new String(text, StandardCharsets.UTF_8));
+    }
+
+    /** Returns whether a new row of {@code CH_DOCUMENT} commits to this file. */
+    public boolean commitsTo(RowImage row, byte[] content) {
+        return decrypt(row, CaseDocumentStore.encryptionContext((String) row.value("CASE_NUMBER_"), (String) row.value("ID_")))
+                .map(label -> JointSubjectKey.commitment(Arrays.copyOf(label, CaseDocumentStore.SALT_BYTES), content))
+                .filter(commitment -> commitment.equals(row.value("COMMITMENT_")))
+                .isPresent();
+    }
+
+    private Optional<byte[]> decrypt(RowImage row, String context) {
+        return row.value("CIPHERTEXT_") instanceof byte[] ciphertext
+                ? JointSubjectKey.decrypt(keys, context, ciphertext)
+                : Optional.empty();
+    }
+}
