@@ -1,4 +1,5 @@
 package org.chancery.ledger;
+import java.util.function.Function;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -125,6 +126,22 @@ public interface Ledger extends TileReader, AutoCloseable {
         return consortium()
                 .map(own -> new MemberScope(own.roster().filter(MemberRoster::isShared), own.node()))
                 .orElse(MemberScope.ALL);
+    }
+
+    /** Returns the {@linkplain Consortium#secret secret} that only this organisation has; empty unless the ledger is shared. */
+    default Optional<byte[]> memberSecret() {
+        return consortium().filter(_ -> memberScope().isShared()).map(Consortium::secret);
+    }
+
+    /** Returns whether a department or service has ever gone to another organisation. Its rows may then be a liar's. */
+    default boolean wasHandedOver(Function<MemberRoster, MemberRoster.Member> owner) {
+        return consortium().stream()
+                        .flatMap(own -> own.rosters().stream())
+                        .filter(MemberRoster::isShared)
+                        .map(roster -> owner.apply(roster).name())
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     /** Returns the witnesses of this log and their signatures. */

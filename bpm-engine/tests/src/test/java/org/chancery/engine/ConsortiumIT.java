@@ -499,7 +499,7 @@ class ConsortiumIT {
                 2,
                 text -> text.replace("department psb", "department none").replace("department amr", "department amr\ndepartment psb"),
                 HONEST));
-        assertThat(market.findByPersonId(rogue.personId())).map(UserAccount::passwordHash).contains("");
+        assertThat(market.findByPersonId(rogue.personId())).get().extracting(UserAccount::passwordHash, UserAccount::enabled).containsExactly("", false);
     }
 
     private void report(int node, LoginService.Outcome outcome, Actor user) {

@@ -1,4 +1,5 @@
 package org.chancery.engine.conformance;
+import java.util.stream.Collectors;
 
 import java.time.Instant;
 import java.util.List;
@@ -57,6 +58,17 @@ public final class CommitConformance {
                 .models()
                 .process(new ModelRef(process, 0, model))
                 .flatMap(found -> found.node(element).map(node -> ModelElement.of(found, node)));
+    }
+
+    /** Returns the forms of the staff's tasks that can follow an element. Sending a case back to it may void their answers. */
+    public Set<String> findFormsAfter(String model, String process, String element) {
+        ProcessModel found = conformance.models().process(new ModelRef(process, 0, model)).orElseThrow();
+        ProcessNode target = found.node(element).orElseThrow();
+        return new ReturnPath(found, target, target, _ -> true)
+                .findLater()
+                .filter(node -> !node.assignment().groups().isEmpty())
+                .map(node -> node.assignment().form())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the index of the next record to read. */

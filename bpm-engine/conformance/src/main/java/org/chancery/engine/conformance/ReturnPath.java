@@ -34,6 +34,13 @@ record ReturnPath(ProcessModel model, ProcessNode target, ProcessNode source, Pr
                         .allMatch(id -> id.equals(target.id()) || isTargetReachableWithout(id));
     }
 
+    /** Returns the steps that can follow the target. */
+    Stream<ProcessNode> findLater() {
+        return search(List.of(target), this::successors).stream()
+                .filter(id -> !id.equals(target.id()))
+                .flatMap(id -> model.node(id).stream());
+    }
+
     private static boolean isRepeatable(ProcessNode node) {
         return (node.is(Kind.EXCLUSIVE)
                         || node.is(Kind.USER, Kind.RULE, Kind.TASK)

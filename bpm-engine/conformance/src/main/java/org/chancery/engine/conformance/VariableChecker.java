@@ -37,6 +37,10 @@ final class VariableChecker {
     /** Deviations, unless the record turns out to submit a form. Witnesses do not know which fields a form has. */
     private final List<CheckerFinding> unlessFormSubmitted = new ArrayList<>();
 
+    /** The variables that have come with the command, each with the scope that holds it. */
+    private final List<Map.Entry<String, Map<String, Object>>> submitted = new ArrayList<>();
+
+    private boolean hasEndedActivity;
     private boolean formSubmitted;
 
     private Optional<ReplayedActivity> lastStarted = Optional.empty();
@@ -104,6 +108,14 @@ final class VariableChecker {
 
     void onActivityEnded(ReplayedActivity activity) {
         formSubmitted |= activity.node.is(ProcessNode.Kind.USER);
+        if (!hasEndedActivity && lastStarted.isEmpty() && !recordState.repaired) {
+            // In another scope, a value could hide an answer from the steps that read it, or be hidden itself.
+            submitted.stream()
+                    .filter(value -> activity.holderOf(value.getKey()) != value.getValue())
+                    .filter(value -> !VariableSources.LEGAL_CLOCK.contains(value.getKey()))
+                    .forEach(value -> recordState.unexplained.add(value.getKey() + " in that scope"));
+        }
+        hasEndedActivity = true;
         if (!activity.multiInstanceBody) {
             expect(activity, OUTPUT);
         }
@@ -256,7 +268,11 @@ final class VariableChecker {
         if (scope.isEmpty()) {
             return;
         }
-        named.map(found -> found.facts).orElseGet(() -> task.get().locals()).putAll(values);
+        Map<String, Object> holder = named.map(found -> found.facts).orElseGet(() -> task.get().locals());
+        holder.putAll(values);
+        if (lastStarted.isEmpty() && !hasEndedActivity) {
+            values.keySet().forEach(name -> submitted.add(Map.entry(name, holder)));
+        }
         values.keySet().retainAll(scope.get().model.checkedFacts());
         VariableSources sources = scope.get().model.sources();
         boolean byHandler = sources.hasListeners()

@@ -1,7 +1,6 @@
 package org.chancery.engine.account;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.rowimage.SchemaModules;
-import org.chancery.ledger.MemberRoster;
 import org.chancery.engine.gate.ActiveSchemaVersion;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
@@ -275,31 +274,24 @@ final class AccountRepository {
 
     /**
      * Returns the account with its credentials, if this organisation has stored them. After it has taken over a department,
-     * nothing that the earlier owner has stored may let anyone sign in, until administrators reset the account.
+     * nothing that the earlier owner has stored may let anyone sign in, or prove who they are.
      */
-    private UserAccount withCredentials(StoredAccount stored) {
-        UserAccount account = stored.account();
+    private UserAccount withCredentials(StoredAccount stored, UserAccount account) {
         if (!isOwn(account)) {
             return account.with(NO_CREDENTIALS);
         }
+        boolean inherited = ledger.wasHandedOver(roster -> roster.ownerOfDepartment(account.access().organisation()));
         Optional<Credentials> credentials = stored.credentials() == null
-                ? Optional.of(account.credentials()).filter(_ -> wasAlwaysOwn(account))
+                ? Optional.of(account.credentials()).filter(_ -> !inherited)
                 : unseal(stored);
-        return credentials
-                .map(account::with)
-                .orElseGet(() -> account.with(NO_CREDENTIALS)
-                        .with(account.access().withProviderSubject(""))
-                        .withPendingChange(Optional.empty()));
-    }
-
-    private boolean wasAlwaysOwn(UserAccount account) {
-        return ledger.consortium().stream()
-                        .flatMap(consortium -> consortium.rosters().stream())
-                        .filter(MemberRoster::isShared)
-                        .map(roster -> roster.ownerOfDepartment(account.access().organisation()).name())
-                        .distinct()
-                        .count()
-                <= 1;
+        if (credentials.isPresent() || !inherited) {
+            return account.with(credentials.orElse(NO_CREDENTIALS));
+        }
+        boolean isPublic = account.access().organisation().equals(Actor.PUBLIC);
+        return account.with(NO_CREDENTIALS)
+                .with(account.profile().lowered())
+                .withPendingChange(Optional.empty())
+                .nextGeneration(account.access().withProviderSubject(""), account.enabled() && isPublic);
     }
 
     private Optional<Credentials> unseal(StoredAccount stored) {
@@ -386,10 +378,10 @@ final class AccountRepository {
                 .filter(stored -> stored.account().personId().equals(row.personId())
                         && (!memberScope().isShared()
                                 || row.department().orElse(Actor.PUBLIC).equals(stored.account().access().organisation())))
-                .map(stored -> withCredentials(stored)
+                .map(stored -> withCredentials(stored, stored.account()
                         .with(decrypt(row.personId(), stored.profile(), Profile.class)
                                 .map(profile -> isVouchedFor(stored.account()) ? profile : profile.lowered())
-                                .orElse(NO_PROFILE)));
+                                .orElse(NO_PROFILE))));
     }
 
     /** Only the portal verifies identities for other organisations. Any other could give its user a citizen's number. */

@@ -61,6 +61,9 @@ public record DefaultPartyService(
     /** Bounds the records that an applicant can add to a case, for each party. */
     private static final int MAX_REPLACEMENTS = 20;
 
+    /** The characters of an invitation that every member of a shared ledger can compute. */
+    private static final int SHARED_LENGTH = 21;
+
     @Override
     public List<Party> list(Actor actor, String caseNumber) {
         return transactions.run(connection -> {
@@ -140,8 +143,7 @@ public record DefaultPartyService(
         }
         String party = findUnbound(connection, file).stream()
                 .filter(name -> invitation(connection, file, name)
-                        .filter(valid -> MessageDigest.isEqual(
-                                valid.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8)))
+                        .filter(valid -> matches(valid, given, actor))
                         .isPresent())
                 .findFirst()
                 .orElseThrow(invalid);
@@ -219,7 +221,23 @@ public record DefaultPartyService(
     private Optional<String> invitation(Connection connection, CaseEntity file, String party) {
         String message = "invitation\0" + new PartyRepository(connection).countReplacements(file.number(), party);
         return keys.find(CaseSubjectIds.of(file).forSubject(party))
-                .map(key -> Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.hmac(key, message)));
+                .map(key -> hmac(key, message))
+                .map(code -> ledger.memberSecret()
+                        .map(own -> code.substring(0, SHARED_LENGTH) + hmac(own, code).substring(SHARED_LENGTH))
+                        .orElse(code));
+    }
+
+    private static String hmac(byte[] key, String message) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.hmac(key, message));
+    }
+
+    /** Another organisation's user has a code whose end only their node can check, which it does before it signs. */
+    private boolean matches(String valid, String given, Actor actor) {
+        int length = ledger.memberScope().ownsDepartment(actor.organisation()) ? valid.length() : SHARED_LENGTH;
+        return given.length() == valid.length()
+                && MessageDigest.isEqual(
+                        valid.substring(0, length).getBytes(StandardCharsets.UTF_8),
+                        given.substring(0, length).getBytes(StandardCharsets.UTF_8));
     }
 
     private CaseEntity requireInvitable(Connection connection, Actor actor, String caseNumber, String party) {

@@ -1,4 +1,5 @@
 package org.chancery.engine.documents;
+import org.chancery.engine.api.document.DocumentService;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.engine.spi.privacy.JointSubjectKey;
 import java.util.Optional;
@@ -15,10 +16,13 @@ public record AuthoredRowReader(SubjectKeyStore keys) {
                 .map(text -> new String(text, StandardCharsets.UTF_8));
     }
 
-    /** Returns whether a new row of {@code CH_DOCUMENT} commits to this file. */
-    public boolean commitsTo(RowImage row, byte[] content) {
+    /** Returns whether a new row of {@code CH_DOCUMENT} commits to this file, and has its name. */
+    public boolean commitsTo(RowImage row, String name, byte[] content) {
+ String stored = UploadTypeDetector.sanitizeName(name, DocumentService.Type.valueOf((String) row.value("TYPE_")));
+ int salt = CaseDocumentStore.SALT_BYTES;
         return decrypt(row, CaseDocumentStore.encryptionContext((String) row.value("CASE_NUMBER_"), (String) row.value("ID_")))
-                .map(label -> JointSubjectKey.commitment(Arrays.copyOf(label, CaseDocumentStore.SALT_BYTES), content))
+                .filter(label -> new String(label, salt, label.length - salt, StandardCharsets.UTF_8).equals(stored))
+                .map(label -> JointSubjectKey.commitment(Arrays.copyOf(label, salt), content))
                 .filter(commitment -> commitment.equals(row.value("COMMITMENT_")))
                 .isPresent();
     }

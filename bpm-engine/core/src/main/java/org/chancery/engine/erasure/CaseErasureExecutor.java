@@ -1,4 +1,5 @@
 package org.chancery.engine.erasure;
+import org.chancery.ledger.Ledger;
 
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -31,11 +32,13 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
 
     private final TransactionRunner transactions;
     private final SubjectKeyStore keys;
+    private final Ledger ledger;
     private final Clock clock;
     private final ErasureHoldPolicy holds;
 
     public CaseErasureExecutor(
-            TransactionRunner transactions, SubjectKeyStore keys, DeploymentResourceCache files, Clock clock) {
+            TransactionRunner transactions, SubjectKeyStore keys, Ledger ledger, DeploymentResourceCache files, Clock clock) {
+ this.ledger = ledger;
         this.holds = new ErasureHoldPolicy(files, clock);
         this.transactions = transactions;
         this.keys = keys;
@@ -69,7 +72,7 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
     @Override
     protected void execute(Erasure erasure) {
         propagateToOtherCases(erasure);
-        if (!findUnconfirmedCases(erasure, false).isEmpty()) {
+        if (!findUnconfirmedCases(erasure, false).isEmpty() || isInherited(erasure) && !findUnconfirmedCases(erasure, true).isEmpty()) {
             return;
         }
         SubjectKeyStore.PurgeResult purge = keys.eraseAll(erasure.keys());
@@ -103,8 +106,21 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
 
     /** Creates an erasure in each of the applicant's other cases, with the same users and legal basis. */
     private void propagateToOtherCases(Erasure erasure) {
-        findUnconfirmedCases(erasure, true)
-                .forEach(caseEntity -> propagateTo(caseEntity, erasure, erasure.overriddenHolds()));
+        if (!isInherited(erasure)) {
+            findUnconfirmedCases(erasure, true)
+                    .forEach(caseEntity -> propagateTo(caseEntity, erasure, erasure.overriddenHolds()));
+        } else if (erasure.requestedBy().equals(erasure.person())) {
+            followUnlessHeld(erasure);
+        }
+    }
+
+    /** The confirmation may then be that of the service's earlier owner, which counts for no other case. */
+    private boolean isInherited(Erasure erasure) {
+        return ledger.memberScope().isShared()
+                && transactions
+                        .run(connection -> new CaseRepository(connection).findByNumber(erasure.caseNumber()))
+                        .stream()
+                        .allMatch(file -> ledger.wasHandedOver(roster -> roster.ownerOfService(file.service())));
     }
 
     /** @param own whether to return this organisation's cases, or those of the others */

@@ -343,7 +343,7 @@ public final class EngineBootstrap {
         DefaultUserTaskService tasks =
                 new DefaultUserTaskService(transactions, engine, models, keys, input, assurance, shard.disclosures());
         CaseErasureExecutor erasureExecutor =
-                new CaseErasureExecutor(transactions, keys, models.files(), config.clock());
+                new CaseErasureExecutor(transactions, keys, ledger, models.files(), config.clock());
         DefaultSideLedgerAdminService ledgers =
                 new DefaultSideLedgerAdminService(transactions, ledger.sideLedgers(), config.clock());
         SchemaUpgrader upgrades =
@@ -393,9 +393,7 @@ public final class EngineBootstrap {
                 new DefaultPublicCaseService(transactions, models.files(), ledger, shard.name(), config.zone()),
                 CrossShardPublicCaseService.class);
         services.register(UserTaskService.class, tasks, CrossShardUserTaskService.class);
-        services.register(
-                PartyService.class,
-                new DefaultPartyService(
+        var parties = new DefaultPartyService(
                         transactions,
                         rights,
                         assurance,
@@ -403,7 +401,8 @@ public final class EngineBootstrap {
                         engine.getTaskService(),
                         keys,
                         ledger,
-                        decryptor),
+                        decryptor);
+        services.register(PartyService.class, parties,
                 CrossShardPartyService.class);
         services.register(CaseCertificationService.class, certifications, CrossShardCaseCertificationService.class);
         services.register(ErasureService.class, erasures, CrossShardErasureService.class);
@@ -461,7 +460,7 @@ public final class EngineBootstrap {
                 () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models,
                 totals,
-                new CommandRecordMatcher(transactions, starter, tasks, actions, new MandatePolicy(shard), keys, config),
+                new CommandRecordMatcher(transactions, starter, tasks, actions, parties, new MandatePolicy(shard), keys, config),
                 new PersonalDataChecker(context));
     }
 

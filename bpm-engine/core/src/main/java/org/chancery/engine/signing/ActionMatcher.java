@@ -1,4 +1,5 @@
 package org.chancery.engine.signing;
+import java.util.Objects;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.engine.api.Actor;
@@ -79,11 +80,25 @@ record ActionMatcher(ServiceCall command, Actor acting, CaseEntity file, byte[] 
                         && first.value("WITHDRAWN_AT_") == null
                         && (acting.personId().equals(first.value("BY_")) || forApplicant && table.equals("CH_DOCUMENT")),
                 "it names another author");
+        require(hasRightReaders(images), "it is for other readers");
         require(
                 table.equals("CH_DOCUMENT")
-                        ? reader.commitsTo(first, (byte[]) command.arguments().get(4))
+                        ? reader.commitsTo(first, text(3), (byte[]) command.arguments().get(4))
                         : reader.readComment(first).equals(Optional.of(text(textPosition()).strip())),
                 "it changes what its user has written");
+    }
+
+    private boolean hasRightReaders(List<RowImage> images) {
+        RowImage row = images.getFirst();
+        boolean byApplicant = file.applicant().equals(row.value("BY_"));
+        boolean shared = images.stream().anyMatch(image -> image.value("SHARED_") instanceof Long flag && flag == 1);
+        if (row.table().name().equals("CH_DOCUMENT")) {
+            return List.of("", text(2)).contains(Objects.toString(row.value("FIELD_"), ""))
+                    && (byApplicant || acting.organisation().equals(row.value("ORG_")));
+        }
+        return byApplicant
+                ? shared && (!name().endsWith("send-message") || text(2).equals(row.value("ORG_")))
+                : shared == name().matches(".*(ask-applicant|send-message)") && acting.organisation().equals(row.value("ORG_"));
     }
 
     private int textPosition() {

@@ -1,4 +1,7 @@
 package org.chancery.engine.signing;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
+import org.chancery.engine.api.cases.PartyService;
 import java.util.stream.Collectors;
 import org.chancery.engine.validation.AuthoredTables;
 import org.chancery.engine.spi.cases.CaseSubjectIds;
@@ -44,6 +47,7 @@ public record CommandRecordMatcher(
         CaseStarter starter,
         DefaultUserTaskService tasks,
         DefaultStandardActionService actions,
+        PartyService parties,
         MandatePolicy mandates,
         SubjectKeyStore keys,
         EngineConfig config)
@@ -55,6 +59,7 @@ public record CommandRecordMatcher(
     private static final Map<String, String> PERSONAL_ACTS = Map.ofEntries(
             Map.entry("application-withdrawn", "cases.withdraw"),
             Map.entry("filed-on-behalf", "cases.start-on-behalf"),
+            Map.entry("reopened", ""),
             Map.entry("party-joined", "parties.join"),
             Map.entry("invitation-replaced", "parties.replace-invitation"),
             Map.entry("sent-back", "standard-actions.send-back"),
@@ -70,6 +75,11 @@ public record CommandRecordMatcher(
             Map.entry("erasure-declined", "erasures.decline"),
             Map.entry("deviation-proposed", "certifications.propose"),
             Map.entry("deviation-recorded", "certifications.confirm"));
+
+    private static final Map<String, RowRuleExtension.PersonalAct> MODULE_ACTS = EngineModules.installed().stream()
+            .filter(RowRuleExtension.class::isInstance)
+            .flatMap(module -> ((RowRuleExtension) module).personalActs().entrySet().stream())
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     @Override
     public Optional<String> findMismatch(UUID commandId, ServiceCall command, OpenedRecord record) {
@@ -92,8 +102,13 @@ public record CommandRecordMatcher(
                 "its time is wrong");
         for (ParsedTransition event : record.transitions()) {
             String causes = PERSONAL_ACTS.get(event.type());
+            RowRuleExtension.PersonalAct act = MODULE_ACTS.get(event.type());
             require(
-                    causes == null || name.matches(causes) && record.id().equals(commandId),
+                    causes == null && act == null
+                            || record.id().equals(commandId)
+                                    && (act == null
+                                            ? name.matches(causes)
+                                            : name.equals(act.command()) && act.matches().test(command.arguments(), event)),
                     "it has the event " + event.type());
         }
         Map<String, List<RowImage>> authored = record.part().images().stream()
@@ -139,7 +154,7 @@ public record CommandRecordMatcher(
 
     private static List<ParsedTransition> personalActs(OpenedRecord record) {
         return record.transitions().stream()
-                .filter(event -> PERSONAL_ACTS.containsKey(event.type()))
+                .filter(event -> PERSONAL_ACTS.containsKey(event.type()) || MODULE_ACTS.containsKey(event.type()))
                 .toList();
     }
 
@@ -150,6 +165,10 @@ public record CommandRecordMatcher(
             if (event.type().matches("request-opened|sent-back")) {
                 require(personalActs(record).size() == 1, "it repeats the action");
                 action.matchEvent(event, Optional.of(findActivityInstance((String) arguments.get(1))));
+            } else if (event.type().equals("party-joined")) {
+                String party = parties.preview(action.acting(), action.file().number(), (String) arguments.get(2)).party();
+                require(event.text("party").equals(party), "it names another party");
+                action.matchEvent(event, Optional.empty());
             } else if (!event.type().startsWith("erasure-")) { // an erasure covers several cases
                 action.matchEvent(event, Optional.empty());
             }

@@ -107,6 +107,14 @@ final class CaseRowRules {
         return number;
     }
 
+    List<ParsedTransition> events() {
+        return events;
+    }
+
+    Set<String> findFormsAfter(ParsedTransition inProcess, String element) {
+        return models.findFormsAfter(inProcess.inherited("model"), inProcess.inherited("process"), element);
+    }
+
     RowValidator rows() {
         return rows;
     }

@@ -1,4 +1,8 @@
 package org.chancery.engine.validation;
+import org.chancery.engine.conformance.ModelElement;
+import java.util.stream.Collectors;
+import org.chancery.engine.template.TaskTemplates;
+import org.chancery.engine.spi.template.TemplateProperties;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -26,12 +30,11 @@ import org.chancery.ledger.Violation.Rule;
 
 /**
  * Compares the variables and personal fields of one case with the record's events. It also keeps the case's owner from
- * replacing an answer or another value, unless the model provides for that. Not thread-safe.
+ * setting a value, unless the model provides for that. Not thread-safe.
  */
 final class CaseValueRules {
     private static final String ANSWER = "answer ";
-    private static final String VALUE = "value ";
-    private static final String ANY = "*";
+    private static final Set<String> LEGAL_CLOCK = Set.of("promisedDue", "statutoryDue", "calendarProvisional");
     /** The engine derives these from the position of an instance in its loop, and records no event for them. */
     private static final Set<String> LOOP_VARIABLES =
             Set.of("loopCounter", "nrOfActiveInstances", "nrOfCompletedInstances");
@@ -54,7 +57,7 @@ final class CaseValueRules {
         collectStatedValues(committed);
         checkVariables();
         checkFields();
-        checkAnswers();
+        checkSources();
     }
 
     private void collectStatedValues(List<CommittedValue> committed) {
@@ -166,7 +169,7 @@ final class CaseValueRules {
     }
 
     private boolean isLoopElement(String name) {
-        return record.transitions().stream()
+        return file.events().stream()
                 .flatMap(event ->
                         file.findElement(event, event.text("element").replace(CaseRowRules.LOOP_BODY, "")).stream())
                 .anyMatch(element -> element.loopVariable().equals(name));
@@ -204,63 +207,92 @@ final class CaseValueRules {
     }
 
     /**
-     * A guest's organisation has compared the record with its user's form. The owner's own records need a reason in the
-     * model to set a name that a guest has set: the completed task's form, a mapping, or the step that is running.
+     * A guest's organisation has compared the record with its user's form. For any other value, the owner needs a source in
+     * the model. A handler in Java declares none, so it may set anything except what a guest has answered.
      */
-    private void checkAnswers() throws InvalidRecordException {
-        Set<String> supplied = new HashSet<>();
-        for (ParsedTransition event : record.transitions()) {
-            if (event.type().matches("started|passed|completed")) {
-                file.findElement(event).ifPresent(element -> {
-                    supplied.addAll(element.suppliedNames());
-                    if (element.setsAnything()) {
-                        supplied.add(ANY);
-                    }
-                });
-            } else if (event.type().equals("deadlines")) {
-                supplied.addAll(List.of("promisedDue", "statutoryDue"));
-            }
-        }
-        Set<String> earlier = new HashSet<>();
+    private void checkSources() throws InvalidRecordException {
+        Set<String> answered = new HashSet<>();
         for (Assignment value : Assignment.listIn(record, file.rows())) {
-            if (!value.number().equals(file.number()) || value.byGuest()) {
-                earlier.add(value.key(ANSWER));
-                continue;
+            if (value.byGuest()) {
+                answered.add(value.key());
+            } else if (value.number().equals(file.number()) && !hasSource(value)) {
+                require(
+                        !answered.contains(value.key()) && !file.rows().remembers(value.key()),
+                        Rule.AUTHORITY,
+                        "it replaces another organisation's answer " + value.name());
+                require(isUndeclared(value), Rule.AUTHORITY, "no form or step sets " + value.name());
             }
-            String name = value.name();
-            boolean ownForm = value.submitted() && !isByGuest(record);
-            boolean hasSource = ownForm && isInCompletedForm(name) || !value.personal() && supplied.contains(name);
-            Predicate<String> known =
-                    key -> earlier.contains(key) || file.rows().remembers(key);
-            require(
-                    hasSource || !known.test(value.key(ANSWER)),
-                    Rule.AUTHORITY,
-                    "it replaces another organisation's answer " + name);
-            // Another organisation may have approved the owner's own values.
-            require(
-                    hasSource
-                            || name.equals("nrOfInstances") // of another loop
-                            || supplied.contains(ANY)
-                            || ownForm && record.has("request-closed")
-                            || file.rows().find("CH_CASE", file.number()).isInsert()
-                            || !known.test(value.key(VALUE)),
-                    Rule.AUTHORITY,
-                    "no form or step changes " + name);
-            earlier.add(value.key(VALUE));
         }
+    }
+
+    private boolean hasSource(Assignment value) {
+        String name = value.name();
+        if (value.submitted() && !isByGuest(record) && isInCompletedForm(name)) {
+            return true;
+        }
+        return !value.personal()
+                && (LEGAL_CLOCK.contains(name) && file.has("deadlines")
+                        || file.events().stream()
+                                .flatMap(event -> file.findElement(event).stream().filter(_ -> isStep(event)))
+                                .anyMatch(element -> element.suppliedNames().contains(name))
+                        || findStepsRunningAt(value).anyMatch(step -> outputsOf(step).contains(name))
+                        || isVoidedAnswer(name));
+    }
+
+    private boolean isUndeclared(Assignment value) {
+        boolean opensCase = file.rows().find("CH_CASE", file.number()).isInsert();
+        return opensCase && value.submitted()
+                || value.name().equals("nrOfInstances") // the checker counts them
+                || value.personal() && !isByGuest(record) && file.has("request-closed")
+                || findStepsRunningAt(value)
+                        .anyMatch(step -> step.hasListeners()
+                                || !step.handler().isEmpty() && TaskTemplates.find(step.handler()).isEmpty());
+    }
+
+    private static boolean isStep(ParsedTransition event) {
+        return event.type().matches("started|passed|completed|cancelled");
+    }
+
+    /** Returns the step that has started last, or else the one that the command has come for. */
+    private Stream<ModelElement> findStepsRunningAt(Assignment value) {
+        List<ParsedTransition> steps = record.transitions().subList(0, value.position()).stream()
+                .filter(event -> isOwn(event, "started") || isOwn(event, "passed"))
+                .toList();
+        Stream<ParsedTransition> running = steps.isEmpty()
+                ? file.events().stream().filter(CaseValueRules::isStep).filter(event -> !event.type().equals("started")).limit(1)
+                : Stream.of(steps.getLast());
+        return running.flatMap(event -> file.findElement(event).stream());
+    }
+
+    private static Set<String> outputsOf(ModelElement step) {
+        return TaskTemplates.find(step.handler()).stream()
+                .map(template -> template.configure(new TemplateProperties(
+                        name -> Optional.ofNullable(step.properties().get(name)), () -> Optional.of("any"))))
+                .flatMap(task -> Stream.concat(task.outputs().keySet().stream(), task.personalOutputs().stream()))
+                .collect(Collectors.toSet());
     }
 
     private boolean isInCompletedForm(String name) {
         return record.decisions().stream()
                 .map(record.transitions()::get)
+                .filter(completion -> isOwn(completion, "completed"))
                 .anyMatch(completion -> file.findElement(completion)
-                        .filter(task -> index.isEditable(completion.text("form"), task.form(), name))
+                        .filter(task -> index.isEditable(completion.inherited("model"), task.form(), name))
                         .isPresent());
     }
 
-    /** Returns what later records must know about the names that this one sets. Replay needs it too, but checks nothing. */
+    /** Sending a case back empties the answers of the tasks that it repeats. */
+    private boolean isVoidedAnswer(String name) {
+        return file.events().stream()
+                        .filter(event -> event.type().equals("sent-back"))
+                        .anyMatch(event -> file.findFormsAfter(event, event.text("to")).stream()
+                                .anyMatch(form -> index.isEditable(event.inherited("model"), form, name)))
+                && variables.get(name).stream().allMatch(stated -> stated.test(new StoredVariable("null", "")));
+    }
+
+    /** Returns the answers of guests, which later records must know. Replay needs them too, but checks nothing. */
     static Stream<String> factsOf(OpenedRecord record, RecordedRows rows) {
-        return Assignment.listIn(record, rows).stream().map(value -> value.key(value.byGuest() ? ANSWER : VALUE));
+        return Assignment.listIn(record, rows).stream().filter(Assignment::byGuest).map(Assignment::key);
     }
 
     private static boolean isByGuest(OpenedRecord record) {
@@ -271,11 +303,12 @@ final class CaseValueRules {
     /**
      * A value that no mapping computes.
      *
+     * @param position that of its event in the record
      * @param number that of its case
      * @param submitted whether it has come with the command, before any step
      * @param byGuest whether another organisation has compared it with its user's form
      */
-    private record Assignment(String number, String name, boolean personal, boolean submitted, boolean byGuest) {
+    private record Assignment(int position, String number, String name, boolean personal, boolean submitted, boolean byGuest) {
 
         static List<Assignment> listIn(OpenedRecord record, RecordedRows rows) {
             List<Assignment> values = new ArrayList<>();
@@ -293,20 +326,21 @@ final class CaseValueRules {
                 if (personal
                         || event.type().equals("variable")
                                 && event.text("mapping").isEmpty()) {
-                    String number = rows.caseNumber(event);
+                    int at = position;
+ String number = rows.caseNumber(event);
                     boolean compared = number.equals(guestsCase)
                             && (hasForm && submitted || personal && record.has("request-closed"));
                     Stream.of("set", "facts")
                             .flatMap(member -> event.members().path(member).propertyNames().stream())
                             .map(name -> name.replaceFirst("\\[\\d+]$", ""))
-                            .forEach(name -> values.add(new Assignment(number, name, personal, submitted, compared)));
+                            .forEach(name -> values.add(new Assignment(at, number, name, personal, submitted, compared)));
                 }
             }
             return values;
         }
 
-        String key(String kind) {
-            return kind + number + " " + name;
+        String key() {
+            return ANSWER + number + " " + name;
         }
     }
 }

@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import java.util.List;
 import org.chancery.engine.spi.conformance.RowChange;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
@@ -94,7 +95,8 @@ final class OwnershipRules {
 
     private static Optional<String> valueOf(OwnershipPolicy.Term term, RowChangeSet.Entry row) {
         return Optional.ofNullable((String) row.values[row.table.indexOf(term.column())])
-                .filter(value -> !value.isEmpty());
+                // Readers take an empty name for one that the roster does not list, which is the portal's.
+                .filter(value -> !value.isEmpty() || term.kind().matches("department|service|node|member"));
     }
 
     private RowChangeSet.Entry referredRow(OwnershipPolicy.Term term, String key) {
@@ -177,14 +179,29 @@ final class OwnershipRules {
         for (OwnershipPolicy.Term term : schema.policies().forRow(row).authors()) {
             RowChange change = row.toChange();
             for (RowChange.Row side : Stream.concat(change.before().stream(), change.after().stream()).toList()) {
-                Optional<RowOwner> author = findPerson(side.text(term.column()));
-                if (author.isPresent()
-                        && !author.get().member(roster).equals(roster.findByDepartment(record.actor("org")))
-                        && !isFiledDocument(row, side.text(term.column()))) {
-                    requireExecutor(author.get(), "the author of a row of " + row.table.name());
+                String person = side.text(term.column());
+                if (!person.isEmpty()) {
+                    checkAuthor(row, side, person);
                 }
             }
         }
+    }
+
+    private void checkAuthor(RowChangeSet.Entry row, RowChange.Row values, String person) throws InvalidRecordException {
+        RowOwner author = findPerson(person)
+                .or(() -> record.part().actor().filter(person::equals).map(_ -> RowOwner.department(record.actor("org"))))
+                .orElse(RowOwner.PORTAL);
+        if (!author.member(roster).equals(roster.findByDepartment(record.actor("org"))) && !isFiledDocument(row, person)) {
+            requireExecutor(author, "the author of a row of " + row.table.name());
+        }
+        // The applicant sees only the department of a member of staff.
+        require(
+                row.before.isPresent() && !row.toChange().updates("ORG_")
+                        || row.table.indexOf("ORG_") < 0
+                        || author.member(roster).equals(Optional.of(roster.ownerOfDepartment(values.text("ORG_"))))
+                        || rows.find(schema.tables().require("CH_CASE"), row.key[0]).toChange().row().text("APPLICANT_").equals(person),
+                Rule.AUTHORITY,
+                "it writes in the name of another organisation's department");
     }
 
     /** An organisation adds the applicant's documents to a case that it has filed for them, or has reopened. */
@@ -280,8 +297,11 @@ final class OwnershipRules {
 
     private void storeCase(RowChange.Row file) {
         introduce(file.text("APPLICANT_"), file.text("ORG_"));
-        if (record.has("reopened")
-                || record.has("filed-on-behalf") && isExecutor(RowOwner.department(record.actor("org")))) {
+        boolean byExecutor = record.actor("org").isEmpty() || isExecutor(RowOwner.department(record.actor("org")));
+        if (byExecutor
+                && record.part().cases().equals(List.of(file.text("NUMBER_")))
+                && record.transitions().stream()
+                        .anyMatch(event -> event.type().matches("reopened|filed-on-behalf") && event.members().has("for"))) {
             state.add(FILED + file.text("NUMBER_") + " " + file.text("APPLICANT_"));
         }
     }

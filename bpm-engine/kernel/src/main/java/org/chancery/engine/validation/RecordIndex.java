@@ -1,4 +1,6 @@
 package org.chancery.engine.validation;
+import java.util.ArrayList;
+import java.util.List;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -12,7 +14,6 @@ import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.record.RecordDigests;
-import org.chancery.ledger.Sha256;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -32,27 +33,29 @@ final class RecordIndex {
     void add(OpenedRecord record) {
         newSalts(record).forEach((number, salt) -> state.put(SALT + number, salt));
         Map<String, String> forms = new HashMap<>();
+        List<String> models = new ArrayList<>();
         for (RowImage row : record.images("ACT_GE_BYTEARRAY").toList()) {
             if (row.value("DEPLOYMENT_ID_") != null && row.value("BYTES_") instanceof byte[] file) {
                 state.put(FILE + RecordDigests.hash(file), file);
                 if (row.value("NAME_") instanceof String name && name.endsWith(".form")) {
                     forms.put(name, new String(file, StandardCharsets.UTF_8));
+                } else if (row.value("NAME_") instanceof String name && name.contains(".bpmn")) {
+                    models.add(RecordDigests.hash(file));
                 }
             }
         }
-        forms.values().forEach(form -> addFields(form, FormIncludes.of(ModelFiles.of(forms))));
+        forms.values().forEach(form -> addFields(form, models, FormIncludes.of(ModelFiles.of(forms))));
     }
 
-    private void addFields(String text, FormIncludes includes) {
+    private void addFields(String text, List<String> models, FormIncludes includes) {
         try {
             JsonNode form = JsonCodec.parse(includes.resolve(text));
-            String prefix =
-                    FIELD + Sha256.base64Url(text) + " " + form.path("id").asString("") + " ";
-            components(form)
+            String id = form.path("id").asString("");
+components(form)
                     .filter(field -> !field.path("readonly").asBoolean(false)
                             && !field.path("disabled").asBoolean(false))
-                    .forEach(field -> state.add(prefix
-                            + field.path("key").asString(field.path("path").asString(""))));
+                    .map(field -> field.path("key").asString(field.path("path").asString("")))
+                    .forEach(field -> models.forEach(model -> state.add(FIELD + model + " " + id + " " + field)));
         } catch (JacksonException | EngineException unusable) {
             // No task can have this form.
         }
@@ -64,9 +67,9 @@ final class RecordIndex {
                 .flatMap(child -> Stream.concat(Stream.of(child), components(child)));
     }
 
-    /** Returns whether a deployed form with this hash and id lets its user change the field. */
-    boolean isEditable(String formHash, String formId, String field) {
-        return state.contains(FIELD + formHash + " " + formId + " " + field);
+    /** Returns whether a form that was released with this model lets its user change the field. */
+    boolean isEditable(String modelHash, String formId, String field) {
+        return state.contains(FIELD + modelHash + " " + formId + " " + field);
     }
 
     Optional<byte[]> findFile(String hash) {

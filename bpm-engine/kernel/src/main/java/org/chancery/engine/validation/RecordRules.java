@@ -27,6 +27,11 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
     private static final Set<String> KINDS =
             Set.of("business", "technical", "deployment", "schema", "barrier", "log-key");
 
+    /** The events from which rules derive a right. The checker sees them only in a case. */
+    private static final Set<String> CASE_EVENTS = Set.of("""
+            started passed completed cancelled taken variable entered status deadlines sent-back request-opened
+            request-closed filed-on-behalf reopened party-joined""".split("\\s+"));
+
     /**
      * Checks that the record's parts belong together, and that its executor has signed them.
      *
@@ -59,6 +64,10 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
     void check(OpenedRecord record) throws InvalidRecordException {
         for (ParsedTransition event : record.transitions()) {
             checkMembers(event.members());
+            require(
+                    !event.inherited("case").isEmpty() || !CASE_EVENTS.contains(event.type()),
+                    Rule.FORMAT,
+                    "its event " + event.type() + " has no case");
         }
         checkMembers(record.header());
         checkCases(record);

@@ -250,7 +250,7 @@ public final class RecordValidator implements EntryValidator {
                     result.objection().orElse(""));
             // An organisation recognises a decision by this form, and signs only the one that its user has made.
             require(
-                    checked.record().decisions().containsAll(result.completedUserTasks()),
+                    checked.record().decisions().equals(result.completedUserTasks()),
                     Rule.EVENTS,
                     "it completes a task without saying so");
         } catch (InvalidRecordException e) {

@@ -72,6 +72,13 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
                     Rule.ROWS,
                     "its erasure cannot be read");
         }
+        // Whoever a draft belongs to erases its key, in batches that one wrong row would block.
+        require(
+                rows.changes("CH_APPLICATION_DRAFT").stream()
+                                .allMatch(draft -> draft.row().text("KEY_ID_").startsWith(DRAFT_KEY) && !draft.updates("PERSON_ID_"))
+                        && rows.changes("CH_STAFF").stream().noneMatch(RowChange::isDelete),
+                Rule.ROWS,
+                "it leaves a draft whose key nobody can erase");
         for (RowChange erasure : rows.changes("CH_SUBJECT_ERASURE")) {
             owners.requireExecutor(findKeeper(erasure.row().text("SUBJECT_")), "the key that it erases");
         }
@@ -110,10 +117,7 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
         inState("CH_SUBJECT_ERASURE", "CONFIRMED").forEach(row -> state.add(ERASABLE + row.text("SUBJECT_")));
         inState("CH_ACCOUNT", "ERASING").forEach(row -> state.add(ERASABLE + ACCOUNT_KEY + row.text("PERSON_")));
         for (RowChange draft : rows.changes("CH_APPLICATION_DRAFT")) {
-            if (draft.row().text("KEY_ID_").startsWith(DRAFT_KEY)) {
-                state.putLong(
-                        DRAFT_EXPIRY + draft.row().text("KEY_ID_"), draft.row().number("EXPIRES_AT_"));
-            }
+            state.putLong(DRAFT_EXPIRY + draft.row().text("KEY_ID_"), draft.row().number("EXPIRES_AT_"));
         }
     }
 

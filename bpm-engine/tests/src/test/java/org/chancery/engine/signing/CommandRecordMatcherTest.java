@@ -252,6 +252,10 @@ class CommandRecordMatcherTest {
             assertThat(compare(write.apply("One"), recordUnderOneId(write.apply("One")))).isEmpty();
             assertRefused(write.apply("One"), recordUnderOneId(write.apply("Two")), "has written");
         }
+        assertRefused(
+                comment.apply("One"),
+                recordUnderOneId(comment.apply("One")).withColumn("CH_COMMENT", "ORG_", _ -> "tax"),
+                "other readers");
         assertRefused(command("tasks.claim", AMR_LI, task), recordUnderOneId(comment.apply("One")), "writes to CH_COMMENT");
     }
 

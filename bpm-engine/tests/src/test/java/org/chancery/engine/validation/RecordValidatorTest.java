@@ -1,4 +1,5 @@
 package org.chancery.engine.validation;
+import java.util.HashMap;
 import java.util.function.Function;
 import org.chancery.engine.api.task.StandardActionService;
 
@@ -321,6 +322,23 @@ class RecordValidatorTest {
     }
 
     @Test
+    void eventWithoutACaseGivesNoRight() {
+        for (String type : List.of("completed", "passed", "reopened")) {
+            assertRejected(unsignedEvent("{\"case\":\"\",\"type\":\"" + type + "\"}"), Rule.FORMAT, "has no case");
+        }
+    }
+
+    @Test
+    void ownerCannotPlantAValueThatHidesALaterAnswer() {
+        String task = decision.opened().transitions().get(decision.opened().decisions().iterator().next()).text("instance");
+
+        assertRejected(
+                unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"instance\":\"" + task + "\",\"type\":\"variable\"}"),
+                Rule.AUTHORITY,
+                "no form or step sets verdict");
+    }
+
+    @Test
     void memberOfAnotherTypeMeansTheSameToEveryRule() {
         complete(AMR_LI, ASK_FOR_MORE);
         member.follow();
@@ -348,6 +366,9 @@ class RecordValidatorTest {
         Map<String, Object> approval = Map.of("CASE_NUMBER_", number, "NUMBER_", 1, "STATE_", "APPROVED");
 
         assertRejected(write.apply(ForgedRecord.row(Change.INSERT, "CH_COMMENT", comment)), Rule.AUTHORITY, "the author");
+        Map<String, Object> asOffice = new HashMap<>(comment);
+        asOffice.put("BY_", member.scopeOf(LIAR).personId(UUID.randomUUID()));
+        assertRejected(write.apply(ForgedRecord.row(Change.INSERT, "CH_COMMENT", asOffice)), Rule.AUTHORITY, "department");
         assertRejected(write.apply(ForgedRecord.row(Change.UPDATE, "CH_COMMENT", altered)), Rule.AUTHORITY, "the author");
         assertRejected(write.apply(ForgedRecord.row(Change.UPDATE, "CH_TASK_REQUEST", approval)), Rule.ROWS, "its requests");
     }
@@ -364,7 +385,7 @@ class RecordValidatorTest {
         assertRejected(
                 unsignedEvent("{\"facts\":{\"score\":9},\"type\":\"variable\"}"),
                 Rule.AUTHORITY,
-                "no form or step changes score");
+                "no form or step sets score");
         assertCaseStillCompletes();
     }
 
@@ -406,8 +427,12 @@ class RecordValidatorTest {
     }
 
     @Test
-    void decisionCannotBeHiddenFromItsSigner() {
-        assertRejected(signedByMarket(decision.replace("\"form\":\"[^\"]*\",", "")), Rule.EVENTS, "without saying so");
+    void decisionCannotBeHiddenFromItsSigner(@TempDir Path directory) {
+        ForgedRecord hidden = decision.replace("\"form\":\"[^\"]*\",", "");
+
+        assertRejected(signedByMarket(hidden), Rule.AUTHORITY, "no form or step sets");
+        ignoreRows(directory);
+        assertRejected(signed(hidden), Rule.EVENTS, "without saying so");
         assertCaseStillCompletes();
     }
 

@@ -133,6 +133,7 @@ class RowOwnershipTest {
         assertRejected(Rule.AUTHORITY, "CH_ACCOUNT belongs to portal", account("p-mole", "public", 1));
         assertRejected(Rule.AUTHORITY, "CH_ACCOUNT belongs to portal", account("p-mole", null, 1));
 
+        assertRejected(Rule.AUTHORITY, "belongs to portal", account(member.scopeOf(LIAR).personId(UUID.randomUUID()), "", 1));
         assertThat(write(account("p-own", "psb", 1))).isEmpty();
         assertThat(write(passkey("p-own"))).isEmpty();
     }
@@ -283,7 +284,7 @@ class RowOwnershipTest {
 
     @Test
     void rowsThatWouldStopADatabaseAreRejected() {
-        Map<String, Object> note = Map.of("CAUSE_", "x", "BY_", "p", "AT_", 1, "CIPHERTEXT_", SECRET);
+        Map<String, Object> note = Map.of("CAUSE_", "x", "BY_", member.scopeOf(LIAR).personId(UUID.randomUUID()), "AT_", 1, "CIPHERTEXT_", SECRET);
         Map<String, Object> tooLong = new HashMap<>(note);
         tooLong.put("BY_", "p".repeat(65));
 
@@ -324,18 +325,14 @@ class RowOwnershipTest {
         for (String key : List.of(FOUNDER.personId(), "account-of-p-li", "access-log", "register:land")) {
             assertRejected(Rule.SHARED_CHANGE, "the key that it erases", subjectErasure(key));
         }
-        assertThat(write(insert(
-                        "CH_APPLICATION_DRAFT",
-                        Map.of(
-                                "KEY_ID_",
-                                FOUNDER.personId(),
-                                "PERSON_ID_",
-                                "p-own",
-                                "CIPHERTEXT_",
-                                SECRET,
-                                "EXPIRES_AT_",
-                                1))))
-                .isEmpty();
+        assertRejected(
+                Rule.AUTHORITY,
+                "CH_APPLICATION_DRAFT belongs to portal",
+                insert("CH_APPLICATION_DRAFT", Map.of("KEY_ID_", FOUNDER.personId(), "PERSON_ID_", "p-own", "CIPHERTEXT_", SECRET, "EXPIRES_AT_", 1)));
+        Map<String, Object> erasure = new HashMap<>(Map.of("ID_", "x", "CASE_NUMBER_", "", "PERSON_ID_", FOUNDER.personId()));
+        erasure.putAll(Map.of("STATE_", "CONFIRMED", "REASON_", "COURT_ORDER", "REQUESTED_BY_", "a", "REQUESTED_AT_", 1));
+        Stream.of("OVERRIDDEN_HOLDS_", "DECIDED_BY_", "PURGED_", "PENDING_").forEach(column -> erasure.put(column, ""));
+        assertRejected(Rule.SHARED_CHANGE, "CH_ERASURE belongs to no organisation", insert("CH_ERASURE", erasure));
         assertThat(member.isErasable(FOUNDER.personId())).isFalse();
 
         assertThat(write(account("p-own", "psb", 1))).isEmpty();

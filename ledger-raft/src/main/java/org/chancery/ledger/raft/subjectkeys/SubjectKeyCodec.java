@@ -93,13 +93,20 @@ final class SubjectKeyCodec {
         return keys;
     }
 
-    /** @throws IllegalArgumentException if the subject is so long that it might not fit its length field when written */
+    /** @throws IllegalArgumentException if the subject might not fit its length field when written */
     static String readSubject(DataInputStream in) throws IOException {
         String subject = in.readUTF();
         if (subject.length() > Character.MAX_VALUE / 3) {
-            throw new IllegalArgumentException("it has a subject of " + subject.length() + " characters");
+            throw new IllegalArgumentException("it has an invalid subject of " + subject.length() + " characters");
         }
         return subject;
+    }
+
+    /** Returns a subject's characters, two bytes each. A charset would replace a lone surrogate. */
+    static byte[] toBytes(String subject) {
+        ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * subject.length());
+        bytes.asCharBuffer().put(subject);
+        return bytes.array();
     }
 
     /** Finds a key or tombstone in a valid block, without decoding the other subjects. */

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  * Compares this voter's subject keys with one peer's, a slice at a time. A lying leader can give two voters different keys
  * for one subject, and Raft does not notice that. Not thread-safe.
  *
- * <p>Request: padding that tells it from the other requests, and the first subject. Response: the applied Raft index (8
+ * <p>Request: padding that tells it from the other requests, and the first subject in UTF-16. Response: the applied Raft index (8
  * bytes) and the slice's digest.
  */
 public final class SubjectKeyComparator {
@@ -38,7 +38,7 @@ public final class SubjectKeyComparator {
     }
 
     static ByteString handle(ByteString request, SubjectKeyTable table) {
-        return encode(table.slice(request.substring(PADDING.size()).toStringUtf8(), SLICE_SUBJECTS));
+        return encode(table.slice(request.substring(PADDING.size()).asReadOnlyByteBuffer().asCharBuffer().toString(), SLICE_SUBJECTS));
     }
 
     private static ByteString encode(SubjectKeyTable.Slice slice) {
@@ -56,7 +56,7 @@ public final class SubjectKeyComparator {
             return false;
         }
         SubjectKeyTable.Slice own = table.slice(from, SLICE_SUBJECTS);
-        ByteString response = source.request(peer, PADDING.concat(ByteString.copyFromUtf8(from)));
+        ByteString response = source.request(peer, PADDING.concat(ByteString.copyFrom(SubjectKeyCodec.toBytes(from))));
         if (response.startsWith(encode(own).substring(0, Long.BYTES))) {
             differs = !response.equals(encode(own));
             if (!differs) {

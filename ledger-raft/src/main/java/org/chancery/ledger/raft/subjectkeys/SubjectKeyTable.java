@@ -226,7 +226,7 @@ public final class SubjectKeyTable {
                 .forEach(change -> keys.merge(change.getKey(), change.getValue(), SubjectKeyTable::merge));
         String listing = keys.entrySet().stream()
                 .limit(limit)
-                .map(key -> Sha256.base64Url(key.getKey()) + Sha256.base64Url(key.getValue()))
+                .map(key -> Sha256.base64Url(SubjectKeyCodec.toBytes(key.getKey())) + Sha256.base64Url(key.getValue()))
                 .collect(Collectors.joining());
         return new Slice(
                 applied.getIndex(),

@@ -56,7 +56,7 @@ class SubjectKeyTableTest {
     @Test
     void comparisonFindsOneDifferentKeyWhateverIsSaved() throws IOException {
         SortedMap<String, byte[]> keys = new TreeMap<>();
-        IntStream.range(10_000, 15_000).forEach(number -> keys.put("p-" + number, Sha256.of("key " + number)));
+        IntStream.range(10_000, 15_000).forEach(number -> keys.put("p-1\uD800" + number, Sha256.of("key " + number)));
         SubjectKeyTable peer = SubjectKeyTable.decode(table.encode());
         SubjectKeyComparator comparator =
                 new SubjectKeyComparator(table, (_, request) -> SubjectKeyComparator.handle(request, peer), "peer");

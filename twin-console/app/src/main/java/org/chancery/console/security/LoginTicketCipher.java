@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.engine.api.crypto.AesGcm;
-import org.chancery.ledger.Consortium;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
@@ -16,20 +15,16 @@ import org.chancery.ledger.LedgerException;
  * secret instead, so that no other can read or make one. Thread-safe.
  */
 record LoginTicketCipher(Ledger ledger) implements GroupCipher {
-    private Optional<byte[]> memberSecret() {
-        return ledger.consortium().filter(_ -> ledger.memberScope().isShared()).map(Consortium::secret);
-    }
-
     @Override
     public byte[] encrypt(UUID purpose, byte[] plaintext) {
-        return memberSecret()
+        return ledger.memberSecret()
                 .map(secret -> AesGcm.encrypt(secret, toBytes(purpose), plaintext))
                 .orElseGet(() -> ledger.cipher().encrypt(purpose, plaintext));
     }
 
     @Override
     public byte[] decrypt(UUID purpose, byte[] ciphertext) {
-        Optional<byte[]> secret = memberSecret();
+        Optional<byte[]> secret = ledger.memberSecret();
         try {
             return secret.isPresent()
                     ? AesGcm.decrypt(secret.get(), toBytes(purpose), ciphertext)
@@ -45,7 +40,7 @@ record LoginTicketCipher(Ledger ledger) implements GroupCipher {
 
     @Override
     public boolean usesLatestKey(byte[] ciphertext) {
-        return memberSecret().isPresent() || ledger.cipher().usesLatestKey(ciphertext);
+        return ledger.memberSecret().isPresent() || ledger.cipher().usesLatestKey(ciphertext);
     }
 
     @Override

@@ -1,4 +1,5 @@
 package org.chancery.console.security;
+import org.chancery.engine.api.Actor;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
@@ -217,7 +218,7 @@ public final class PasskeyService implements PasskeySigner {
     /** Returns whether the passkey is still valid for the account. */
     boolean isValid(Passkey passkey, UserAccount account) {
         // Anyone knows the stamp of an account without a password, such as one that waits for its invitation.
-        return (account.access().isCitizen() || !account.passwordHash().isEmpty())
+        return (account.access().organisation().equals(Actor.PUBLIC) && account.access().isCitizen() || !account.passwordHash().isEmpty())
                 && tickets.matchesStamp(account, parseCredential(passkey).basis());
     }
 

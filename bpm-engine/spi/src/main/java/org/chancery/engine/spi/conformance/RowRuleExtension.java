@@ -1,4 +1,7 @@
 package org.chancery.engine.spi.conformance;
+import org.chancery.engine.spi.record.ParsedTransition;
+import java.util.function.BiPredicate;
+import java.util.List;
 
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,18 @@ public interface RowRuleExtension extends EngineModule {
      * data, so each member's witness runs them before it attests the record. A check returns the deviation, in English.
      */
     default Map<String, Function<RecordedStep, Optional<String>>> personalDataChecks() {
+        return Map.of();
+    }
+
+    /**
+     * An event whose validity depends on who has acted. A user's organisation signs it only for this command.
+     *
+     * @param matches compares the command's arguments with the event
+     */
+    record PersonalAct(String command, BiPredicate<List<Object>, ParsedTransition> matches) {}
+
+    /** Returns such events by type. */
+    default Map<String, PersonalAct> personalActs() {
         return Map.of();
     }
 }

@@ -50,16 +50,23 @@ public final class Jdbc {
             while (resultSet.next()) {
                 try {
                     rows.add(row.read(resultSet));
-                } catch (EngineException | LedgerException unavailable) {
-                    throw unavailable;
-                } catch (RuntimeException unreadable) {
-                    EngineRuntime.INSTANCE.onUnreadableRow(connection, unreadable);
+                } catch (RuntimeException failure) {
+                    if (!isCausedByRow(failure)) {
+                        throw failure;
+                    }
+                    EngineRuntime.INSTANCE.onUnreadableRow(connection, failure);
                 }
             }
             return rows;
         } catch (SQLException e) {
             throw translate(e);
         }
+    }
+
+    private static boolean isCausedByRow(RuntimeException failure) {
+        return failure instanceof EngineException.Failed
+                ? !(failure.getCause() instanceof SQLException)
+                : !(failure instanceof EngineException || failure instanceof LedgerException);
     }
 
     /** Returns the first row of the result, if any. */

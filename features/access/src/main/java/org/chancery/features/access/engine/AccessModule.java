@@ -96,9 +96,18 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
                         + " where later.LOG_ = CH_ACCESS_ENTRY.LOG_ and later.NUMBER_ > CH_ACCESS_ENTRY.NUMBER_)"));
     }
 
-    /** The officers approve a policy's file, so its row must be for the register or service that the file names. */
+    /** An access log has no gaps. The officers approve a policy's file, so its row must be for the register or service that the file names. */
     @Override
     public void checkRows(RecordedRows record) throws InvalidRecordException {
+        for (RowChange entry : record.changes("CH_ACCESS_ENTRY")) {
+            long number = entry.row().number("NUMBER_");
+            InvalidRecordException.require(
+                    !entry.isInsert()
+                            || number == 1
+                            || record.find("CH_ACCESS_ENTRY", entry.row().text("LOG_"), number - 1).after().filter(_ -> number > 1).isPresent(),
+                    Violation.Rule.ROWS,
+                    "it skips a number of an access log");
+        }
         for (RowChange change : record.changes("CH_ACCESS_POLICY")) {
             AccessPolicy policy = AccessPolicy.parse(change.row().text("FILE_"), change.row().text("DMN_"));
             InvalidRecordException.require(

@@ -1,4 +1,9 @@
 package org.chancery.features.attestations.engine;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.ledger.Violation;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -38,7 +43,7 @@ import org.chancery.features.attestations.token.TrustedIssuer;
 
 /** Connects credentials, signatures and endorsements to the engine. */
 public final class AttestationsModule
-        implements ServiceExtension,
+        implements ServiceExtension, RowRuleExtension,
                 DeploymentExtension,
                 TemplateExtension,
                 CaseExtension,
@@ -66,7 +71,7 @@ public final class AttestationsModule
 
     @Override
     public void register(ModuleContext c) {
-        DefaultOfficeService office = new DefaultOfficeService(c.keys(), c.clock());
+        DefaultOfficeService office = new DefaultOfficeService(c.keys(), c.ledger(), c.clock());
         AttestationContext context = new AttestationContext(c);
         Optional<SimulatedIssuers> simulated =
                 Optional.of(new SimulatedIssuers(c.clock())).filter(any -> c.isSandbox());
@@ -188,5 +193,23 @@ public final class AttestationsModule
     public List<CaseTable> caseTables() {
         return List.of(
                 CaseTable.byNumber("CH_PREPARED_DOCUMENT", "CASE_"), CaseTable.byNumber("CH_SIGNATURE", "CASE_"));
+    }
+
+    @Override
+    public void checkRows(RecordedRows record) throws InvalidRecordException {
+        for (RowChange signature : record.changes("CH_SIGNATURE")) {
+            InvalidRecordException.require(
+                    !signature.isDelete() && record.events().stream()
+                            .filter(event -> record.caseNumber(event).equals(signature.row().text("CASE_")))
+                            .anyMatch(event -> event.type().equals("document-sealed") && signature.isInsert()
+                                    || event.type().equals("document-signed") && event.text("signer").equals(signature.row().text("SIGNER_"))),
+Violation.Rule.ROWS,
+                    "no event states its signature");
+        }
+    }
+
+    @Override
+    public Map<String, PersonalAct> personalActs() {
+        return Map.of("document-signed", new PersonalAct("signatures.sign", DefaultSignatureService::states));
     }
 }

@@ -1,4 +1,6 @@
 package org.chancery.features.attestations.engine;
+import org.chancery.engine.spi.record.ParsedTransition;
+import java.util.Base64;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -206,6 +208,13 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
                     .with("signer", signer)
                     .with("signature", Sha256.base64Url(signature.signature())));
         });
+    }
+
+    /** Returns whether an event states the signature among these arguments of {@link #sign}. */
+    static boolean states(List<Object> arguments, ParsedTransition event) {
+        PasskeySignature signature = (PasskeySignature) arguments.getLast();
+        return event.text("signature").equals(Sha256.base64Url(signature.signature()))
+                && signature.isFor(Base64.getUrlDecoder().decode(event.text("hash")));
     }
 
     private View requireSignable(Connection connection, Actor actor, String caseNumber, int number) {

@@ -1,4 +1,6 @@
 package org.chancery.features.attestations.pki;
+import java.util.HexFormat;
+import java.nio.charset.StandardCharsets;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -25,7 +27,16 @@ public record PasskeySignature(byte[] publicKey, byte[] authenticatorData, byte[
 
     /** Returns the challenge in base64url. Its prefix keeps it apart from any other use of the key. */
     public static String challenge(byte[] document) {
-        return Sha256.base64Url("chancery signature v1\n" + Sha256.hex(document));
+        return challengeOfHash(Sha256.hex(document));
+    }
+
+    private static String challengeOfHash(String hex) {
+        return Sha256.base64Url("chancery signature v1\n" + hex);
+    }
+
+    /** Returns whether it claims to sign the document with this SHA-256. It verifies nothing. */
+    public boolean isFor(byte[] hash) {
+        return new String(clientData, StandardCharsets.UTF_8).contains('"' + challengeOfHash(HexFormat.of().formatHex(hash)) + '"');
     }
 
     /** Returns the SHA-256 of a public key, in base64url. */
