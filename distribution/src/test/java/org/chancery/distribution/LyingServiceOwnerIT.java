@@ -148,6 +148,13 @@ class LyingServiceOwnerIT {
                         "",
                         "PROPOSER_",
                         "")));
+        assertRejected(
+                any.withRow(ForgedRecord.row(
+                        Change.INSERT,
+                        "CH_FEED_TOTAL",
+                        Map.of("FEED_", "invoices", "GROUP_", "x", "POSITION_", "x", "HASH_", "x", "TOTALS_", "{}"))),
+                Rule.AUTHORITY,
+                "another organisation's feed");
         assertRejected(bankNamed.apply("own"), Rule.APPROVAL, "approve endpoint own");
         assertRejected(bankNamed.apply("../voter-2/keys/member"), Rule.ROWS, "two names");
     }

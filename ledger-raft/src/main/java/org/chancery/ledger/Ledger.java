@@ -1,5 +1,4 @@
 package org.chancery.ledger;
-import java.util.function.Function;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -124,24 +123,13 @@ public interface Ledger extends TileReader, AutoCloseable {
     /** Returns what this node's organisation owns under the roster in force. */
     default MemberScope memberScope() {
         return consortium()
-                .map(own -> new MemberScope(own.roster().filter(MemberRoster::isShared), own.node()))
+                .map(own -> new MemberScope(own.roster().filter(MemberRoster::isShared), own.node(), own.rosters()))
                 .orElse(MemberScope.ALL);
     }
 
     /** Returns the {@linkplain Consortium#secret secret} that only this organisation has; empty unless the ledger is shared. */
     default Optional<byte[]> memberSecret() {
         return consortium().filter(_ -> memberScope().isShared()).map(Consortium::secret);
-    }
-
-    /** Returns whether a department or service has ever gone to another organisation. Its rows may then be a liar's. */
-    default boolean wasHandedOver(Function<MemberRoster, MemberRoster.Member> owner) {
-        return consortium().stream()
-                        .flatMap(own -> own.rosters().stream())
-                        .filter(MemberRoster::isShared)
-                        .map(roster -> owner.apply(roster).name())
-                        .distinct()
-                        .count()
-                > 1;
     }
 
     /** Returns the witnesses of this log and their signatures. */

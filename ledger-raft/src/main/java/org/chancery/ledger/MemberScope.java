@@ -1,8 +1,9 @@
 package org.chancery.ledger;
-import java.util.UUID;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -12,10 +13,31 @@ import java.util.stream.Collectors;
  *
  * @param shared the roster, if it has more than one organisation
  * @param node this node's voter name
+ * @param rosters all that were ever in force
  */
-public record MemberScope(Optional<MemberRoster> shared, String node) {
+public record MemberScope(Optional<MemberRoster> shared, String node, List<MemberRoster> rosters) {
     /** The scope on a ledger that is not shared. */
     public static final MemberScope ALL = new MemberScope(Optional.empty(), "");
+
+    public MemberScope(Optional<MemberRoster> shared, String node) {
+        this(shared, node, shared.stream().toList());
+    }
+
+    /** Returns whether a department or service has ever gone to another organisation. Its rows may then be a liar's. */
+    public boolean wasHandedOver(Function<MemberRoster, MemberRoster.Member> owner) {
+        return rosters.stream()
+                        .filter(MemberRoster::isShared)
+                        .map(roster -> owner.apply(roster).name())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** Returns whether an earlier owner of this person's department could have stored work in their name. */
+    public boolean isInherited(String personId, String department) {
+        return wasHandedOver(roster -> roster.ownerOfDepartment(department))
+                && !shared.flatMap(roster -> roster.findIssuer(personId)).equals(member());
+    }
 
     public boolean isShared() {
         return shared.isPresent();
@@ -66,7 +88,10 @@ public record MemberScope(Optional<MemberRoster> shared, String node) {
 
     /** Returns the id under which it may introduce a person. See {@link MemberRoster#findIssuer}. */
     public String personId(UUID id) {
-        return "p-" + id + member().filter(_ -> !isPortal()).map(own -> "-" + own.personTag()).orElse("");
+        return "p-" + id
+                + member().filter(_ -> !isPortal())
+                        .map(own -> "-" + own.personTag())
+                        .orElse("");
     }
 
     /** A roster's names have no quotes. */

@@ -1,7 +1,4 @@
 package org.chancery.engine;
-import java.util.function.LongFunction;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.chancery.engine.api.account.LoginService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,6 +36,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,6 +45,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -60,6 +59,7 @@ import org.chancery.audit.VerifyCommand;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.LoginService;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.json.JsonCodec;
@@ -497,15 +497,22 @@ class ConsortiumIT {
         // Nor does a password that it has set, once its department is another's.
         enrol(writeRoster(
                 2,
-                text -> text.replace("department psb", "department none").replace("department amr", "department amr\ndepartment psb"),
+                text -> text.replace("department psb", "department none")
+                        .replace("department amr", "department amr\ndepartment psb"),
                 HONEST));
-        assertThat(market.findByPersonId(rogue.personId())).get().extracting(UserAccount::passwordHash, UserAccount::enabled).containsExactly("", false);
+        assertThat(market.findByPersonId(rogue.personId()))
+                .get()
+                .extracting(UserAccount::passwordHash, UserAccount::enabled)
+                .containsExactly("", false);
     }
 
     private void report(int node, LoginService.Outcome outcome, Actor user) {
         LoginService.Entry entry = new LoginService.Entry(
                 Instant.now(), LoginService.AuthMethod.PASSWORD, outcome, user.personId(), "", "session", 1);
-        engine(node).logins().record(new LoginService.Report(UUID.randomUUID().toString(), "voter-" + node, List.of(entry), List.of(), List.of()));
+        engine(node)
+                .logins()
+                .record(new LoginService.Report(
+                        UUID.randomUUID().toString(), "voter-" + node, List.of(entry), List.of(), List.of()));
     }
 
     private Actor bootstrapAdministrator(int node, String name) {
@@ -635,7 +642,7 @@ class ConsortiumIT {
                 .withId(UUID.randomUUID())
                 .entry();
         commitOnlyOn(raft(victim).ledger(), term -> new EntryProposal(term, other).encode());
-await(
+        await(
                 "the other history",
                 () -> nodes.get(victim).ledger().find(other.id()).isPresent());
         return other.id();
@@ -645,11 +652,13 @@ await(
         return RaftRpcRequestProto.newBuilder()
                 .setRequestorId(RaftPeerId.valueOf(sender).toByteString())
                 .setReplyId(group.getId().toByteString())
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group.getMemberId().getGroupId()))
+                .setRaftGroupId(
+                        ProtoUtils.toRaftGroupIdProtoBuilder(group.getMemberId().getGroupId()))
                 .build();
     }
 
-    private static void commitOnlyOn(RaftServer.Division group, LongFunction<ByteString> entryOfTerm) throws IOException {
+    private static void commitOnlyOn(RaftServer.Division group, LongFunction<ByteString> entryOfTerm)
+            throws IOException {
         TermIndex last = group.getRaftLog().getLastEntryTermIndex();
         group.getRaftServer()
                 .appendEntries(AppendEntriesRequestProto.newBuilder()
@@ -691,7 +700,8 @@ await(
         complete(MARKET, AMR_LI, number, GRANT);
         assertThat(nodes.get(PORTAL).ledger().receipt(index)).isNotNull();
         assertThat(nodes.get(PORTAL).consortium().excludedLeaders()).isEmpty();
-        assertThatThrownBy(() -> ForkRecovery.setHistoryAside(ThreeNodeFixture.config(directory(PORTAL)), Clock.systemUTC()))
+        assertThatThrownBy(() ->
+                        ForkRecovery.setHistoryAside(ThreeNodeFixture.config(directory(PORTAL)), Clock.systemUTC()))
                 .hasMessageContaining("not stopped for a fork");
 
         // Without the liar, a receipt needs the witness of the node that has rejoined.
@@ -720,12 +730,18 @@ await(
     void nodeWithOtherSubjectKeysStopsAndRejoins() throws Exception {
         owner = MARKET;
         enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
-        await("the lead of the keys", () -> raft(LIAR).subjectKeyGroup().getInfo().isLeaderReady());
+        await(
+                "the lead of the keys",
+                () -> raft(LIAR).subjectKeyGroup().getInfo().isLeaderReady());
         keys(LIAR).create("p-first");
-        await("equal keys", () -> raft(REVENUE).subjectKeyGroup().getRaftLog().getLastCommittedIndex()
-                == raft(LIAR).subjectKeyGroup().getRaftLog().getNextIndex() - 1);
+        await(
+                "equal keys",
+                () -> raft(REVENUE).subjectKeyGroup().getRaftLog().getLastCommittedIndex()
+                        == raft(LIAR).subjectKeyGroup().getRaftLog().getNextIndex() - 1);
 
-        commitOnlyOn(raft(REVENUE).subjectKeyGroup(), _ -> new SubjectKeyChange.Create(new TreeMap<>(Map.of("p-split", new byte[32]))).encode());
+        commitOnlyOn(
+                raft(REVENUE).subjectKeyGroup(),
+                _ -> new SubjectKeyChange.Create(new TreeMap<>(Map.of("p-split", new byte[32]))).encode());
         byte[] key = keys(LIAR).create("p-split");
 
         await("the stop", () -> slot(REVENUE).running().isEmpty());

@@ -1,5 +1,4 @@
 package org.chancery.engine.conformance;
-import java.util.stream.Collectors;
 
 import java.time.Instant;
 import java.util.List;
@@ -7,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 
@@ -62,7 +62,8 @@ public final class CommitConformance {
 
     /** Returns the forms of the staff's tasks that can follow an element. Sending a case back to it may void their answers. */
     public Set<String> findFormsAfter(String model, String process, String element) {
-        ProcessModel found = conformance.models().process(new ModelRef(process, 0, model)).orElseThrow();
+        ProcessModel found =
+                conformance.models().process(new ModelRef(process, 0, model)).orElseThrow();
         ProcessNode target = found.node(element).orElseThrow();
         return new ReturnPath(found, target, target, _ -> true)
                 .findLater()

@@ -106,7 +106,7 @@ final class InterventionChecker {
 
     private void register(ManualIntervention intervention) {
         recordState.interventions.add(intervention);
-recordState.repaired = true;
+        recordState.repaired = true;
         recordState.cancellationCauses.add(intervention::cancels);
     }
 

@@ -1,8 +1,6 @@
 package org.chancery.engine.conformance;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Map;
 
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -12,7 +10,8 @@ import java.util.Set;
  * @param groups the candidate groups of a user task; empty if it has none, or an expression computes them
  * @param form the id of a user task's form
  * @param loopVariable the variable that holds each instance's entry of a collection; empty if it has none
- * @param suppliedNames the variables that its decision, worker, message or error sets
+ * @param suppliedNames the variables that its worker, message or error sets
+ * @param resultVariable that of its decision; empty if it has none
  * @param handler the name of the handler or task template that it calls; empty if it calls none
  * @param properties that handler's
  */
@@ -25,25 +24,24 @@ public record ModelElement(
         String form,
         String loopVariable,
         Set<String> suppliedNames,
- String handler,
- Map<String, String> properties) {
+        String resultVariable,
+        String handler,
+        Map<String, String> properties) {
 
-static ModelElement of(ProcessModel model, ProcessNode node) {
+    static ModelElement of(ProcessModel model, ProcessNode node) {
         Set<String> groups = node.assignment().groups();
         return new ModelElement(
                 node.is(ProcessNode.Kind.USER),
                 node.isTriggeredBy(ProcessNode.Trigger.TIMER),
                 node.is(ProcessNode.Kind.SUBPROCESS) || node.is(ProcessNode.Kind.EVENT_SUBPROCESS),
                 model.sources().hasListeners(),
-groups.stream().anyMatch(group -> group.contains("{")) ? Set.of() : groups,
+                groups.stream().anyMatch(group -> group.contains("{")) ? Set.of() : groups,
                 node.assignment().form(),
                 node.multiInstance()
                         .map(ProcessNode.MultiInstance::elementVariable)
                         .orElse(""),
-                Stream.concat(
-                                Stream.of(node.decisionCall().result()),
-                                model.sources().byElement().getOrDefault(node.id(), Set.of()).stream())
-                        .collect(Collectors.toSet()),
+                model.sources().byElement().getOrDefault(node.id(), Set.of()),
+                node.decisionCall().result(),
                 node.handlerCall().map(ProcessNode.HandlerCall::name).orElse(""),
                 node.handlerCall().map(ProcessNode.HandlerCall::properties).orElse(Map.of()));
     }

@@ -1,5 +1,4 @@
 package org.chancery.engine.conformance;
-import org.chancery.engine.spi.conformance.ModuleChecker;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.chancery.engine.spi.conformance.CheckerFinding;
+import org.chancery.engine.spi.conformance.ModuleChecker;
 
 /**
  * A transition in a public record, with defaults inherited from the record.

@@ -166,6 +166,7 @@ final class StandardActionChecker {
     Optional<ReplayedModification> checkSendBack(RecordStep step, boolean decided) {
         boolean lawful = !decided
                 && findOwnTask(step, "sendBack")
+                        .filter(task -> step.model().stream().allMatch(task.scope.ref::equals))
                         .filter(task -> !awaitsApplicant(step, task))
                         .filter(task -> task.scope
                                 .model

@@ -88,7 +88,9 @@ final class VariableChecker {
         boolean interruptible = lastStarted.stream()
                 .flatMap(activity -> activity.scope.model.nodes().values().stream())
                 .anyMatch(node -> node.isTriggeredBy(ProcessNode.Trigger.CONDITION));
-        if (!inputs.isEmpty() && !(interruptible && inputs.stream().allMatch(this::isInputOfModel)) && !recordState.repaired) {
+        if (!inputs.isEmpty()
+                && !(interruptible && inputs.stream().allMatch(this::isInputOfModel))
+                && !recordState.repaired) {
             recordState.unexplained.add(
                     "the input parameters of " + inputs.getFirst().element());
         }
@@ -261,14 +263,14 @@ final class VariableChecker {
                 .filter(started ->
                         values.containsKey(started.node.decisionCall().result()))
                 .isPresent();
-        if (scope.isEmpty()
-                || (replacesResult || !step.text("mapping").isEmpty()) && !recordState.repaired) {
+        if (scope.isEmpty() || (replacesResult || !step.text("mapping").isEmpty()) && !recordState.repaired) {
             recordState.unexplained.add("the variables " + values.keySet());
         }
         if (scope.isEmpty()) {
             return;
         }
-        Map<String, Object> holder = named.map(found -> found.facts).orElseGet(() -> task.get().locals());
+        Map<String, Object> holder =
+                named.map(found -> found.facts).orElseGet(() -> task.get().locals());
         holder.putAll(values);
         if (lastStarted.isEmpty() && !hasEndedActivity) {
             values.keySet().forEach(name -> submitted.add(Map.entry(name, holder)));

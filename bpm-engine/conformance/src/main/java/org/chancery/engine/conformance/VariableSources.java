@@ -1,13 +1,13 @@
 package org.chancery.engine.conformance;
-import java.util.HashMap;
-import java.util.stream.Collectors;
-import java.util.Objects;
-import java.util.Map;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
@@ -19,7 +19,8 @@ import org.operaton.bpm.model.xml.instance.DomElement;
  * @param byElement the same by the id of the element that declares them, without those of the legal clock
  * @param hasListeners whether a handler, which may set any variable, also runs between steps
  */
-record VariableSources(Set<String> computed, Set<String> supplied, Map<String, Set<String>> byElement, boolean hasListeners) {
+record VariableSources(
+        Set<String> computed, Set<String> supplied, Map<String, Set<String>> byElement, boolean hasListeners) {
 
     static final Set<String> LEGAL_CLOCK = Set.of("promisedDue", "statutoryDue", "calendarProvisional");
 
@@ -41,7 +42,8 @@ record VariableSources(Set<String> computed, Set<String> supplied, Map<String, S
                     .map(enclosing -> ModelDom.attribute(enclosing, "id"))
                     .filter(ids::contains)
                     .findFirst()
-                    .ifPresent(id -> byElement.computeIfAbsent(id, _ -> new HashSet<>()).addAll(names));
+                    .ifPresent(id ->
+                            byElement.computeIfAbsent(id, _ -> new HashSet<>()).addAll(names));
         });
         return new VariableSources(
                 computed,

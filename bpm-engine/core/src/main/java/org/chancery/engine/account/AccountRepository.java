@@ -1,7 +1,4 @@
 package org.chancery.engine.account;
-import org.chancery.engine.rowimage.SchemaVersions;
-import org.chancery.engine.rowimage.SchemaModules;
-import org.chancery.engine.gate.ActiveSchemaVersion;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -24,6 +21,9 @@ import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.account.UserAccount.Credentials;
 import org.chancery.engine.api.account.UserAccount.Profile;
 import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.engine.rowimage.SchemaModules;
+import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.privacy.PersonalFieldCipher;
 import org.chancery.engine.spi.sql.Jdbc;
@@ -280,7 +280,9 @@ final class AccountRepository {
         if (!isOwn(account)) {
             return account.with(NO_CREDENTIALS);
         }
-        boolean inherited = ledger.wasHandedOver(roster -> roster.ownerOfDepartment(account.access().organisation()));
+        boolean inherited = memberScope()
+                .wasHandedOver(
+                        roster -> roster.ownerOfDepartment(account.access().organisation()));
         Optional<Credentials> credentials = stored.credentials() == null
                 ? Optional.of(account.credentials()).filter(_ -> !inherited)
                 : unseal(stored);
@@ -344,7 +346,11 @@ final class AccountRepository {
     /** Returns accounts of staff whose rows lack their department. On a shared ledger, such a row would be the portal's. */
     List<UserAccount> findWithoutDepartment(Connection connection) {
         return hasDepartments(connection) && !memberScope().isShared()
-                ? rows(connection, "STATE_ = ? and ORG_ is null fetch first " + INDEX_BATCH_SIZE + " rows only", RowState.MANAGED).stream()
+                ? rows(
+                                connection,
+                                "STATE_ = ? and ORG_ is null fetch first " + INDEX_BATCH_SIZE + " rows only",
+                                RowState.MANAGED)
+                        .stream()
                         .flatMap(row -> decrypt(row).stream())
                         .toList()
                 : List.of();
@@ -377,11 +383,15 @@ final class AccountRepository {
         return decrypt(accountKeyId(row.personId()), row.ciphertext(), StoredAccount.class)
                 .filter(stored -> stored.account().personId().equals(row.personId())
                         && (!memberScope().isShared()
-                                || row.department().orElse(Actor.PUBLIC).equals(stored.account().access().organisation())))
-                .map(stored -> withCredentials(stored, stored.account()
-                        .with(decrypt(row.personId(), stored.profile(), Profile.class)
-                                .map(profile -> isVouchedFor(stored.account()) ? profile : profile.lowered())
-                                .orElse(NO_PROFILE))));
+                                || row.department()
+                                        .orElse(Actor.PUBLIC)
+                                        .equals(stored.account().access().organisation())))
+                .map(stored -> withCredentials(
+                        stored,
+                        stored.account()
+                                .with(decrypt(row.personId(), stored.profile(), Profile.class)
+                                        .map(profile -> isVouchedFor(stored.account()) ? profile : profile.lowered())
+                                        .orElse(NO_PROFILE))));
     }
 
     /** Only the portal verifies identities for other organisations. Any other could give its user a citizen's number. */

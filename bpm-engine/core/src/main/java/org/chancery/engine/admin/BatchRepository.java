@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.admin.ProcessAdminService.Batch;
 import org.chancery.engine.api.admin.ProcessAdminService.BatchAction;
 import org.chancery.engine.api.admin.ProcessAdminService.Failure;
@@ -20,6 +21,7 @@ import org.chancery.engine.api.admin.ProcessAdminService.Item;
 import org.chancery.engine.api.admin.ProcessAdminService.Reason;
 import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import org.chancery.engine.api.admin.ProcessAdminService.State;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 
@@ -45,6 +47,9 @@ record BatchRepository(Connection connection) {
     record FailedItem(int position, Failure failure) {}
 
     void insert(String id, Request request, String service, OperationContext operation, Instant now, List<Item> items) {
+        if (isInherited(operation.actor())) {
+            throw new EngineException.NotPermitted("consortium.other-member", Map.of());
+        }
         Jdbc.update(
                 connection,
                 "insert into CH_BATCH (ID_, ACTION_, SUBJECT_, SERVICE_, FROM_, TO_, RENAMED_, REASON_, BY_, ORG_, ROLE_, AT_,"
@@ -99,8 +104,16 @@ record BatchRepository(Connection connection) {
 
     List<StoredBatch> findRunning() {
         return query(
-                "where STATE_ = ?" + OwnedRows.andDepartment(connection, "CH_BATCH.ORG_") + " order by AT_",
-                State.RUNNING);
+                        "where STATE_ = ?" + OwnedRows.andDepartment(connection, "CH_BATCH.ORG_") + " order by AT_",
+                        State.RUNNING)
+                .stream()
+                .filter(stored -> !isInherited(stored.operation().actor()))
+                .toList();
+    }
+
+    /** Its earlier owner may have left the batch behind, to have it run on this organisation's cases. */
+    private boolean isInherited(Actor operator) {
+        return EngineTransaction.of(connection).memberScope().isInherited(operator.personId(), operator.organisation());
     }
 
     List<StoredBatch> findBySubject(String subject, BatchAction action) {

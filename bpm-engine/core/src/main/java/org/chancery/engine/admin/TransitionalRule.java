@@ -23,6 +23,7 @@ import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelRevisionRef;
 import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.model.ModelStep;
 import org.chancery.engine.spi.model.ModelStep.Kind;
 import org.chancery.engine.spi.model.ProcessMetadata;
@@ -94,7 +95,8 @@ public record TransitionalRule(String releaseId, String proposer, Actor approver
 
     /** Publishes the approval in this shard's log, once, so that its witnesses accept the migrations that follow. */
     public void publish(Connection connection, Instant now) {
-        if (new KeyValueRepository(connection).putIfAbsent(APPROVED_REGISTER, keyOf(migration), releaseId)) {
+        if (new KeyValueRepository(connection)
+                .putIfAbsent(APPROVED_REGISTER, keyOf(connection, migration), releaseId)) {
             CaseEventRecorder.annotate(
                     connection,
                     new BusinessTransition("migration-approved", now)
@@ -110,13 +112,15 @@ public record TransitionalRule(String releaseId, String proposer, Actor approver
     /** Returns whether this shard has published the approval of exactly these versions and this mapping. */
     static boolean isApproved(Connection connection, Request migration) {
         return new KeyValueRepository(connection)
-                .find(APPROVED_REGISTER, keyOf(migration))
+                .find(APPROVED_REGISTER, keyOf(connection, migration))
                 .isPresent();
     }
 
-    private static String keyOf(Request migration) {
-        return ModelFiles.hash(JsonCodec.write(
-                List.of(migration.subject(), migration.from(), migration.to(), new TreeMap<>(migration.renamed()))));
+    /** On a shared ledger, the key shows to the other organisations whose service it concerns. */
+    private static String keyOf(Connection connection, Request migration) {
+        return (EngineTransaction.of(connection).memberScope().isShared() ? migration.subject() + " " : "")
+                + ModelFiles.hash(JsonCodec.write(List.of(
+                        migration.subject(), migration.from(), migration.to(), new TreeMap<>(migration.renamed()))));
     }
 
     /**

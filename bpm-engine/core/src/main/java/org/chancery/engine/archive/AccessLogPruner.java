@@ -1,12 +1,11 @@
 package org.chancery.engine.archive;
-import org.chancery.ledger.MemberScope;
-import java.util.function.Supplier;
 
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.gate.GateTransaction;
@@ -18,6 +17,7 @@ import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.ledger.MemberScope;
 
 /** Deletes the expired rows of each {@link AccessLogTable}, oldest first. Runs on the leader. Thread-safe. */
 final class AccessLogPruner implements Runnable {
@@ -25,9 +25,10 @@ final class AccessLogPruner implements Runnable {
     private static final int ROWS_PER_RECORD = 1_000;
     private static final Duration INTERVAL = Duration.ofHours(1);
 
-    private static final List<AccessLogTable> MODULE_TABLES = EngineModules.implementing(ServiceExtension.class).stream()
-            .flatMap(module -> module.accessLogTables().stream())
-            .toList();
+    private static final List<AccessLogTable> MODULE_TABLES =
+            EngineModules.implementing(ServiceExtension.class).stream()
+                    .flatMap(module -> module.accessLogTables().stream())
+                    .toList();
 
     private final Supplier<MemberScope> scope;
     private final TransactionRunner transactions;
@@ -45,7 +46,7 @@ final class AccessLogPruner implements Runnable {
             DefaultIntegrityService integrity) {
         this.transactions = transactions;
         this.scope = scope;
-this.clock = clock;
+        this.clock = clock;
         this.retention = retention;
         this.integrity = integrity;
     }

@@ -37,7 +37,11 @@ public final class ArchiveScheduler implements AutoCloseable {
                 .map(delay -> List.<Runnable>of(
                         new CaseArchiver(transactions, config.clock(), delay, integrity),
                         new AccessLogPruner(
-                                transactions, gate::memberScope, config.clock(), config.retention().accessLogs(), integrity)))
+                                transactions,
+                                gate::memberScope,
+                                config.clock(),
+                                config.retention().accessLogs(),
+                                integrity)))
                 .orElse(List.of());
         long interval = config.timers().leaderTasks().toMillis();
         executor.scheduleWithFixedDelay(this::runOnce, interval, interval, TimeUnit.MILLISECONDS);

@@ -156,7 +156,7 @@ public final class CaseStarter {
         IdempotencyKey requestKey = IdempotencyKey.of(actor, applicant, service, entered, idempotencyKey);
         return new FormSubmission(
                 variablesOf(applicant, form, values),
-                Set.of("caseNumber"),
+                Map.of(),
                 Optional.empty(),
                 Set.of(),
                 SubmittedPersonalData.ofStartForm(form, values, subjectsOf(applicant, definition, requestKey)));

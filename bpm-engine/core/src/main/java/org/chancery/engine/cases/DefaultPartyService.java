@@ -223,7 +223,8 @@ public record DefaultPartyService(
         return keys.find(CaseSubjectIds.of(file).forSubject(party))
                 .map(key -> hmac(key, message))
                 .map(code -> ledger.memberSecret()
-                        .map(own -> code.substring(0, SHARED_LENGTH) + hmac(own, code).substring(SHARED_LENGTH))
+                        .map(own -> code.substring(0, SHARED_LENGTH)
+                                + hmac(own, code).substring(SHARED_LENGTH))
                         .orElse(code));
     }
 

@@ -1,5 +1,4 @@
 package org.chancery.engine.documents;
-import org.chancery.engine.persistence.SubmittedPersonalData;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -27,6 +26,7 @@ import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.documents.CommentStore.EncryptedText;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.SubmittedPersonalData;
 import org.chancery.engine.persistence.TaskRequestRepository;
 import org.chancery.engine.persistence.TaskRequestRepository.TaskRequest;
 import org.chancery.engine.sla.CaseSlaClock;
@@ -281,7 +281,8 @@ public final class DefaultStandardActionService implements StandardActionService
     /** Returns what {@link #answerWithCorrections} would store, and changes nothing. */
     public SubmittedPersonalData previewCorrections(Actor actor, String caseNumber, Map<String, String> corrections) {
         return context.transactions()
-                .run(connection -> corrector.preview(connection, context.requireViewer(connection, actor, caseNumber), corrections));
+                .run(connection -> corrector.preview(
+                        connection, context.requireViewer(connection, actor, caseNumber), corrections));
     }
 
     private void answer(

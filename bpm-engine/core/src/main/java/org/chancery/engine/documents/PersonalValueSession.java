@@ -114,7 +114,8 @@ public final class PersonalValueSession implements PersonalValueStore {
                 Set.of());
     }
 
-    static Object toValue(FormField field, Map<String, PersonalFieldRepository.Decrypted> stored) {
+    /** Returns a personal field's value as expressions read it. */
+    public static Object toValue(FormField field, Map<String, PersonalFieldRepository.Decrypted> stored) {
         return Optional.ofNullable(stored.get(field.key()))
                 .flatMap(PersonalFieldRepository.Decrypted::value)
                 .map(field::parseStored)

@@ -1,5 +1,4 @@
 package org.chancery.engine.erasure;
-import org.chancery.ledger.Ledger;
 
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +16,7 @@ import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -37,8 +37,12 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
     private final ErasureHoldPolicy holds;
 
     public CaseErasureExecutor(
-            TransactionRunner transactions, SubjectKeyStore keys, Ledger ledger, DeploymentResourceCache files, Clock clock) {
- this.ledger = ledger;
+            TransactionRunner transactions,
+            SubjectKeyStore keys,
+            Ledger ledger,
+            DeploymentResourceCache files,
+            Clock clock) {
+        this.ledger = ledger;
         this.holds = new ErasureHoldPolicy(files, clock);
         this.transactions = transactions;
         this.keys = keys;
@@ -72,7 +76,8 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
     @Override
     protected void execute(Erasure erasure) {
         propagateToOtherCases(erasure);
-        if (!findUnconfirmedCases(erasure, false).isEmpty() || isInherited(erasure) && !findUnconfirmedCases(erasure, true).isEmpty()) {
+        if (!findUnconfirmedCases(erasure, false).isEmpty()
+                || isInherited(erasure) && !findUnconfirmedCases(erasure, true).isEmpty()) {
             return;
         }
         SubjectKeyStore.PurgeResult purge = keys.eraseAll(erasure.keys());
@@ -120,7 +125,8 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
                 && transactions
                         .run(connection -> new CaseRepository(connection).findByNumber(erasure.caseNumber()))
                         .stream()
-                        .allMatch(file -> ledger.wasHandedOver(roster -> roster.ownerOfService(file.service())));
+                        .allMatch(file ->
+                                ledger.memberScope().wasHandedOver(roster -> roster.ownerOfService(file.service())));
     }
 
     /** @param own whether to return this organisation's cases, or those of the others */

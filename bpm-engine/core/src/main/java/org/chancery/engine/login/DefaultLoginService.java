@@ -1,12 +1,11 @@
 package org.chancery.engine.login;
-import org.chancery.ledger.MemberScope;
-import java.util.function.Supplier;
 
 import java.sql.Connection;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
@@ -16,6 +15,7 @@ import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.ledger.MemberScope;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -32,8 +32,9 @@ public final class DefaultLoginService implements LoginService {
     private final Clock clock;
     private final WriteRateLimiter newPasskeys;
 
-    public DefaultLoginService(TransactionRunner transactions, SubjectKeyStore keys, Supplier<MemberScope> scope, Clock clock) {
- this.scope = scope;
+    public DefaultLoginService(
+            TransactionRunner transactions, SubjectKeyStore keys, Supplier<MemberScope> scope, Clock clock) {
+        this.scope = scope;
         this.transactions = transactions;
         this.keys = keys;
         this.clock = clock;
@@ -78,12 +79,14 @@ public final class DefaultLoginService implements LoginService {
 
     @Override
     public boolean hasStarted(String login) {
-        return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).hasStarted(login, scope.get()));
+        return transactions.run(
+                connection -> new LoginRepository(connection, new LoginCipher(keys)).hasStarted(login, scope.get()));
     }
 
     @Override
     public boolean hasEnded(String login) {
-        return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).hasEnded(login, scope.get()));
+        return transactions.run(
+                connection -> new LoginRepository(connection, new LoginCipher(keys)).hasEnded(login, scope.get()));
     }
 
     @Override

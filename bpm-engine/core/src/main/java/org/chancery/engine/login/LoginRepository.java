@@ -1,5 +1,4 @@
 package org.chancery.engine.login;
-import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,6 +13,7 @@ import org.chancery.engine.api.account.LoginService.NodeEntry;
 import org.chancery.engine.api.account.LoginService.Outcome;
 import org.chancery.engine.api.account.LoginService.Report;
 import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.ledger.MemberScope;
 
 /** Accesses {@code CH_LOGIN} and {@code CH_FEDERATED_ACCOUNT}. */
 record LoginRepository(Connection connection, LoginCipher cipher) {
@@ -33,7 +33,8 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
     /** What another organisation reports about a login counts for nothing. */
     private boolean hasEntry(String login, String outcome, MemberScope scope) {
         return exists(
-                "select 1 from CH_LOGIN where LOGIN_ = ? and " + outcome + " and " + scope.nodeCondition("NODE_"), login);
+                "select 1 from CH_LOGIN where LOGIN_ = ? and " + outcome + " and " + scope.nodeCondition("NODE_"),
+                login);
     }
 
     void add(Report report) {

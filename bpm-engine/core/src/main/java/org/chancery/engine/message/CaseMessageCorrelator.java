@@ -15,7 +15,6 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
-import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.operaton.bpm.engine.RuntimeService;
@@ -60,7 +59,7 @@ final class CaseMessageCorrelator {
     private boolean correlate(Connection connection, ShardReplica from, CaseMessage message, UUID record) {
         Optional<CaseEntity> file = new CaseRepository(connection)
                 .findByNumber(message.recipient())
-                .filter(_ -> isDeclaredBySender(connection, message));
+                .filter(_ -> from.read(rows -> new ForeignMessageVerifier(from, rows, message).isGenuine(Map.of())));
         Optional<String> rejection =
                 file.isEmpty() ? Optional.of("no-case") : file.get().endedAt().map(at -> "ended");
         Optional<EventSubscription> waiting = file.flatMap(found -> findSubscription(found, message));
@@ -77,17 +76,6 @@ final class CaseMessageCorrelator {
         CaseEventRecorder.annotate(connection, from.cite(message.leaf(), message.annotate(transition)));
         waiting.ifPresent(subscription -> deliver(message, subscription));
         return true;
-    }
-
-    /** Another organisation's case may send only the messages that its released model has. */
-    private boolean isDeclaredBySender(Connection connection, CaseMessage message) {
-        String sender = (String) message.fields().get(CaseMessage.SENDER);
-        return OwnedRows.ownsCase(connection, sender)
-                || new CaseRepository(connection)
-                        .findByNumber(sender).stream()
-                                .flatMap(file ->
-                                        files.process(file.definitionId()).messaging().outgoing().values().stream())
-                                .anyMatch(declared -> declared.name().equals(message.name()));
     }
 
     /** Finds the oldest matching subscription in the case's root process or a called process. */

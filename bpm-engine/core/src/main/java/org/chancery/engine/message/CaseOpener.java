@@ -84,6 +84,11 @@ public record CaseOpener(ShardContext shard, CaseStarter starter, FormInputValid
         int generation = from.read(rows -> OpeningAllowance.find(rows, sender)).generation() + 1;
         Optional<String> filer = from.read(rows -> new CaseRepository(rows).findFiler(sender));
         Map<String, Object> personal = decrypt(from, values.remove(PERSONAL));
+        if (!from.read(rows -> new ForeignMessageVerifier(from, rows, message).isGenuine(personal))) {
+            return _ -> from.cite(
+                    message.leaf(),
+                    new BusinessTransition(CaseMessage.REJECTED, clock.instant()).with("reason", "no-case"));
+        }
         values.putAll(personal);
 
         shard.replicateModels();

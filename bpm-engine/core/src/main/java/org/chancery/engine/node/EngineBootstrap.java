@@ -1,5 +1,4 @@
 package org.chancery.engine.node;
-import org.chancery.engine.documents.DefaultStandardActionService;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,6 +74,7 @@ import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.deployment.ReleaseOnlyDeploymentGuard;
 import org.chancery.engine.deployment.ReleaseScheduler;
 import org.chancery.engine.documents.DefaultDocumentService;
+import org.chancery.engine.documents.DefaultStandardActionService;
 import org.chancery.engine.documents.PersonalValueSession;
 import org.chancery.engine.documents.TaskDraftCleanupListener;
 import org.chancery.engine.erasure.CaseErasureExecutor;
@@ -394,16 +394,8 @@ public final class EngineBootstrap {
                 CrossShardPublicCaseService.class);
         services.register(UserTaskService.class, tasks, CrossShardUserTaskService.class);
         var parties = new DefaultPartyService(
-                        transactions,
-                        rights,
-                        assurance,
-                        models.files(),
-                        engine.getTaskService(),
-                        keys,
-                        ledger,
-                        decryptor);
-        services.register(PartyService.class, parties,
-                CrossShardPartyService.class);
+                transactions, rights, assurance, models.files(), engine.getTaskService(), keys, ledger, decryptor);
+        services.register(PartyService.class, parties, CrossShardPartyService.class);
         services.register(CaseCertificationService.class, certifications, CrossShardCaseCertificationService.class);
         services.register(ErasureService.class, erasures, CrossShardErasureService.class);
         services.register(RestorationService.class, new DefaultRestorationService(transactions));
@@ -460,7 +452,8 @@ public final class EngineBootstrap {
                 () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models,
                 totals,
-                new CommandRecordMatcher(transactions, starter, tasks, actions, parties, new MandatePolicy(shard), keys, config),
+                new CommandRecordMatcher(
+                        transactions, starter, tasks, actions, parties, new MandatePolicy(shard), keys, config),
                 new PersonalDataChecker(context));
     }
 

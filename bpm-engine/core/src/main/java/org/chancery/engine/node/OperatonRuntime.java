@@ -1,10 +1,9 @@
 package org.chancery.engine.node;
-import org.slf4j.LoggerFactory;
-import java.util.stream.Stream;
 
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.stream.Stream;
 import org.chancery.engine.scripting.OfficeZone;
 import org.chancery.engine.scripting.PersonalValueStore;
 import org.chancery.engine.spi.cases.EngineRuntime;
@@ -12,6 +11,7 @@ import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
+import org.slf4j.LoggerFactory;
 
 /** Connects the static methods of the SPI to Operaton's command on the current thread. */
 public final class OperatonRuntime implements EngineRuntime {

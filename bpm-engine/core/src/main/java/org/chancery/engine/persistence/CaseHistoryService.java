@@ -270,6 +270,15 @@ public record CaseHistoryService(ProcessEngine engine) {
         return texts;
     }
 
+    /** Returns each value other than {@code null} that a variable has had, in any scope of a case. */
+    public static List<Object> findAllValues(Connection connection, String rootId, String name) {
+        HistoricRowSet rows = read(connection, rootId);
+        return rows.select("ACT_HI_DETAIL", "NAME_", name)
+                .filter(detail -> detail.has("VAR_TYPE_"))
+                .flatMap(detail -> Stream.ofNullable(value(rows, detail)))
+                .toList();
+    }
+
     /** Returns each text that a variable of a root process instance has had, and when it was first set, oldest first. */
     public static Map<String, Instant> findValues(Connection connection, String rootId, String name) {
         Map<String, Instant> values = new LinkedHashMap<>();

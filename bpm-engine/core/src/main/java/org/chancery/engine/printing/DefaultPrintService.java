@@ -1,5 +1,4 @@
 package org.chancery.engine.printing;
-import org.chancery.ledger.MemberScope;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -30,6 +29,7 @@ import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.ledger.MemberScope;
 import org.chancery.ledger.Sha256;
 import org.chancery.printing.FontSet;
 import org.chancery.printing.PageTemplate;
@@ -142,7 +142,10 @@ final class DefaultPrintService implements PrintService {
             MemberScope scope = context.ledger().memberScope();
             if (scope.isShared()) {
                 Jdbc.update(
-                        connection, "update CH_ISSUED_FILE set NODE_ = ? where HASH_ = ?", scope.node(), Sha256.hex(content));
+                        connection,
+                        "update CH_ISSUED_FILE set NODE_ = ? where HASH_ = ?",
+                        scope.node(),
+                        Sha256.hex(content));
             }
             CaseEventRecorder.annotate(
                     connection,

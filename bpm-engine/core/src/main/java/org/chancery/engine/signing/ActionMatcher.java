@@ -1,19 +1,20 @@
 package org.chancery.engine.signing;
-import java.util.Objects;
-import org.chancery.engine.spi.record.ParsedTransition;
-import org.chancery.engine.spi.record.RecordDigests;
-import org.chancery.engine.api.Actor;
-import org.chancery.engine.gate.OpenedRecord;
-import org.chancery.engine.documents.AuthoredRowReader;
-import org.chancery.engine.command.ServiceCall;
-import java.util.Map;
-import org.chancery.engine.spi.cases.CaseEntity;
-import java.util.Optional;
-import java.util.List;
-import org.chancery.engine.rowimage.RowImage;
-import java.util.Arrays;
 
 import static org.chancery.engine.signing.MismatchException.require;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.documents.AuthoredRowReader;
+import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.record.RecordDigests;
 
 /**
  * Compares a record with a command that has no form: a standard action, a comment or a document.
@@ -25,12 +26,15 @@ record ActionMatcher(ServiceCall command, Actor acting, CaseEntity file, byte[] 
 
     /** @param instance the activity instance of the command's task; empty if it names none */
     void matchEvent(ParsedTransition event, Optional<String> instance) {
-        require(event.inherited("case").equals(RecordDigests.pseudonym(salt, file.number())), "it acts in another case");
+        require(
+                event.inherited("case").equals(RecordDigests.pseudonym(salt, file.number())),
+                "it acts in another case");
         require(
                 instance.stream().allMatch(id -> event.text("instance").equals(RecordDigests.activityTag(salt, id))),
                 "it acts on another task");
         expectedMembers()
-                .forEach((member, value) -> require(event.text(member).equals(value), "it changes the member " + member));
+                .forEach((member, value) ->
+                        require(event.text(member).equals(value), "it changes the member " + member));
     }
 
     private Map<String, String> expectedMembers() {
@@ -56,7 +60,8 @@ record ActionMatcher(ServiceCall command, Actor acting, CaseEntity file, byte[] 
     void matchRows(List<RowImage> images, AuthoredRowReader reader) {
         RowImage first = images.getFirst();
         require(
-                first.key()[0].equals(file.number()) && images.stream().allMatch(row -> Arrays.equals(row.key(), first.key())),
+                first.key()[0].equals(file.number())
+                        && images.stream().allMatch(row -> Arrays.equals(row.key(), first.key())),
                 "it writes other rows in its user's name");
         String table = first.table().name();
         if (!table.matches("CH_COMMENT|CH_DOCUMENT")) {
@@ -78,13 +83,16 @@ record ActionMatcher(ServiceCall command, Actor acting, CaseEntity file, byte[] 
         require(
                 first.change() == RowImage.Change.INSERT
                         && first.value("WITHDRAWN_AT_") == null
-                        && (acting.personId().equals(first.value("BY_")) || forApplicant && table.equals("CH_DOCUMENT")),
+                        && (acting.personId().equals(first.value("BY_"))
+                                || forApplicant && table.equals("CH_DOCUMENT")),
                 "it names another author");
         require(hasRightReaders(images), "it is for other readers");
         require(
                 table.equals("CH_DOCUMENT")
-                        ? reader.commitsTo(first, text(3), (byte[]) command.arguments().get(4))
-                        : reader.readComment(first).equals(Optional.of(text(textPosition()).strip())),
+                        ? reader.commitsTo(
+                                first, text(3), (byte[]) command.arguments().get(4))
+                        : reader.readComment(first)
+                                .equals(Optional.of(text(textPosition()).strip())),
                 "it changes what its user has written");
     }
 
@@ -98,7 +106,8 @@ record ActionMatcher(ServiceCall command, Actor acting, CaseEntity file, byte[] 
         }
         return byApplicant
                 ? shared && (!name().endsWith("send-message") || text(2).equals(row.value("ORG_")))
-                : shared == name().matches(".*(ask-applicant|send-message)") && acting.organisation().equals(row.value("ORG_"));
+                : shared == name().matches(".*(ask-applicant|send-message)")
+                        && acting.organisation().equals(row.value("ORG_"));
     }
 
     private int textPosition() {

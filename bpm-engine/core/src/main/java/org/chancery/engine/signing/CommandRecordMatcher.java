@@ -1,40 +1,40 @@
 package org.chancery.engine.signing;
-import org.chancery.engine.api.module.EngineModules;
-import org.chancery.engine.spi.conformance.RowRuleExtension;
-import org.chancery.engine.api.cases.PartyService;
-import java.util.stream.Collectors;
-import org.chancery.engine.validation.AuthoredTables;
-import org.chancery.engine.spi.cases.CaseSubjectIds;
-import org.chancery.engine.persistence.SubmittedPersonalData;
-import org.chancery.engine.documents.AuthoredRowReader;
-import org.chancery.engine.documents.DefaultStandardActionService;
-import java.util.Collection;
 
 import static org.chancery.engine.signing.MismatchException.require;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.PartyService;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.CaseStarter;
 import org.chancery.engine.cluster.CommandSigner;
 import org.chancery.engine.command.AuthorizationInterceptor;
 import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.documents.AuthoredRowReader;
+import org.chancery.engine.documents.DefaultStandardActionService;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.mandate.MandatePolicy;
 import org.chancery.engine.persistence.FormSubmission;
+import org.chancery.engine.persistence.SubmittedPersonalData;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseSubjectIds;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.engine.task.DefaultUserTaskService;
+import org.chancery.engine.validation.AuthoredTables;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -108,11 +108,13 @@ public record CommandRecordMatcher(
                             || record.id().equals(commandId)
                                     && (act == null
                                             ? name.matches(causes)
-                                            : name.equals(act.command()) && act.matches().test(command.arguments(), event)),
+                                            : name.equals(act.command())
+                                                    && act.matches().test(command.arguments(), event)),
                     "it has the event " + event.type());
         }
         Map<String, List<RowImage>> authored = record.part().images().stream()
-                .filter(row -> !row.isLock() && !AuthoredTables.findCommands(row.table().name()).isEmpty())
+                .filter(row -> !row.isLock()
+                        && !AuthoredTables.findCommands(row.table().name()).isEmpty())
                 .collect(Collectors.groupingBy(row -> row.table().name()));
         authored.keySet()
                 .forEach(table -> require(
@@ -148,7 +150,8 @@ public record CommandRecordMatcher(
             matchDecision(command, acting, file.get(), record);
         } else if (!authored.isEmpty() || !personalActs(record).isEmpty()) {
             require(file.isPresent(), "this node does not know the case");
-            matchAction(new ActionMatcher(command, acting, file.get(), findSalt(file.get()), record), authored.values());
+            matchAction(
+                    new ActionMatcher(command, acting, file.get(), findSalt(file.get()), record), authored.values());
         }
     }
 
@@ -166,7 +169,8 @@ public record CommandRecordMatcher(
                 require(personalActs(record).size() == 1, "it repeats the action");
                 action.matchEvent(event, Optional.of(findActivityInstance((String) arguments.get(1))));
             } else if (event.type().equals("party-joined")) {
-                String party = parties.preview(action.acting(), action.file().number(), (String) arguments.get(2)).party();
+                String party = parties.preview(action.acting(), action.file().number(), (String) arguments.get(2))
+                        .party();
                 require(event.text("party").equals(party), "it names another party");
                 action.matchEvent(event, Optional.empty());
             } else if (!event.type().startsWith("erasure-")) { // an erasure covers several cases
@@ -179,7 +183,9 @@ public record CommandRecordMatcher(
                     .matchCorrections(
                             arguments.getLast() instanceof Map<?, ?> corrections && !corrections.isEmpty()
                                     ? actions.previewCorrections(
-                                            action.acting(), action.file().number(), mapAt(action.command(), arguments.size() - 1))
+                                            action.acting(),
+                                            action.file().number(),
+                                            mapAt(action.command(), arguments.size() - 1))
                                     : SubmittedPersonalData.none(CaseSubjectIds.of(action.file())));
         }
     }
@@ -219,7 +225,7 @@ public record CommandRecordMatcher(
         DefaultUserTaskService.Completion expected =
                 tasks.previewCompletion(acting, (String) command.arguments().get(1), mapAt(command, 2));
         byte[] salt = findSalt(file);
-ParsedTransition decision =
+        ParsedTransition decision =
                 record.transitions().get(record.decisions().iterator().next());
         require(
                 decision.inherited("case").equals(RecordDigests.pseudonym(salt, file.number()))

@@ -3,11 +3,14 @@ package org.chancery.engine.signing;
 import static org.chancery.engine.signing.MismatchException.require;
 
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.StoredVariable;
@@ -16,6 +19,7 @@ import org.chancery.engine.persistence.FormSubmission;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.SubmittedPersonalData;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.CommittedValue;
@@ -50,9 +54,7 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
         Map<String, Object> recorded = new HashMap<>();
         for (int number = 0; number < record.transitions().size(); number++) {
             ParsedTransition event = record.transitions().get(number);
-            if (!event.type().equals("variable")
-                    || !event.text("mapping").isEmpty()
-                    || !isOfCase(event)) {
+            if (!event.type().equals("variable") || !event.text("mapping").isEmpty() || !isOfCase(event)) {
                 continue;
             }
             Map<String, Object> values = readVariables(number, committed);
@@ -61,20 +63,50 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
                         event.text("instance").equals(scope)
                                 || submission.localVariables().containsAll(values.keySet()),
                         "it stores the answers in another scope");
+                require(Collections.disjoint(recorded.keySet(), values.keySet()), "it sets a variable twice");
                 recorded.putAll(values);
             } else {
                 values.keySet()
-                        .forEach(name -> require(!submission.variables().containsKey(name), "it overwrites " + name));
+                        .forEach(name -> require(
+                                !submission.variables().containsKey(name)
+                                        && !submission.copies().containsKey(name),
+                                "it overwrites " + name));
             }
         }
-        recorded.keySet().removeAll(submission.otherVariables());
+        recorded.remove("caseNumber", caseNumber());
+        submission
+                .copies()
+                .forEach((name, value) -> require(
+                        recorded.containsKey(name) && isCopyOf(value, recorded.remove(name)),
+                        "it hides the personal field " + name));
         require(recorded.keySet().equals(submission.variables().keySet()), "it sets other variables than the form has");
         submission
                 .variables()
                 .forEach((name, value) -> require(
-                        CaseValues.areEqual(
-                                CaseValues.asVariable(value, zone), CaseValues.asVariable(recorded.get(name), zone)),
+                        !(recorded.get(name) instanceof StoredVariable)
+                                && CaseValues.areEqual(
+                                        CaseValues.asVariable(value, zone),
+                                        CaseValues.asVariable(recorded.get(name), zone)),
                         "it changes the value of " + name));
+    }
+
+    private boolean isCopyOf(Object submitted, Object recorded) {
+        Object value = recorded instanceof StoredVariable encrypted ? decrypt(encrypted.text()) : recorded;
+        return CaseValues.areEqual(CaseValues.asVariable(submitted, zone), CaseValues.asVariable(value, zone))
+                || submitted == null && (List.of().equals(value) || "".equals(value));
+    }
+
+    /** Only the value to which the variable commits can be read from it, so any row that has this value will do. */
+    private Object decrypt(String commitment) {
+        return Stream.concat(
+                        record.part().images().stream(),
+                        record.part().history().values().stream().flatMap(List::stream))
+                .filter(row -> row.table().name().equals("ACT_GE_BYTEARRAY") && row.value("BYTES_") != null)
+                .flatMap(row ->
+                        new PersonalValue.Encrypted((byte[]) row.value("BYTES_"), commitment).decrypt(keys).stream())
+                .findFirst()
+                .orElseThrow(() -> new EngineException.NotCurrent(null))
+                .value();
     }
 
     private Map<String, Object> readVariables(int transition, List<CommittedValue> committed) {
@@ -90,10 +122,9 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
                 require(
                         value.opened().isPresent() && !values.containsKey(value.name()),
                         "it does not have one value of " + value.name());
-                values.put(
-                        value.name(),
-                        StoredVariable.parse(value.opened().orElseThrow().value())
-                                .value());
+                StoredVariable stored =
+                        StoredVariable.parse(value.opened().orElseThrow().value());
+                values.put(value.name(), stored.isPersonal() ? stored : stored.value());
             }
         }
         return values;
@@ -101,8 +132,9 @@ record SubmissionMatcher(OpenedRecord record, byte[] salt, SubjectKeyStore keys,
 
     private void matchPersonalData(SubmittedPersonalData personal, List<CommittedValue> committed) {
         Set<String> entered = committed.stream()
-                .filter(value -> record.transitions().get(value.transition()).type().equals("entered")
-                        && isOfCase(record.transitions().get(value.transition())))
+                .filter(value ->
+                        record.transitions().get(value.transition()).type().equals("entered")
+                                && isOfCase(record.transitions().get(value.transition())))
                 .map(CommittedValue::name)
                 .collect(Collectors.toSet());
         require(entered.containsAll(personal.names()), "it leaves out a personal field");

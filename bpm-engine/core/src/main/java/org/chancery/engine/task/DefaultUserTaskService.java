@@ -23,6 +23,7 @@ import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.account.AssuranceRequirement;
 import org.chancery.engine.api.task.UserTaskService;
+import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.deployment.DefaultModelService;
 import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.organisation.TaskAssignment;
@@ -274,10 +275,7 @@ public final class DefaultUserTaskService implements UserTaskService {
             rejectErasedSubjects(personal);
             persons.addAll(personal.persons());
             storePersonalData(connection, file, personal);
-            // A variable that a mapping has set would otherwise hide the new value.
-            form.fields().stream()
-                    .filter(field ->
-                            field.takesPersonal() && values.containsKey(field.key()) && task.hasVariable(field.key()))
+            findShadowedFields(form, values, task)
                     .forEach(field -> variables.put(
                             field.key(),
                             PersonalValueStore.current()
@@ -288,6 +286,14 @@ public final class DefaultUserTaskService implements UserTaskService {
             form.title(values).ifPresent(title -> new CaseRepository(connection).updateTitle(file.number(), title));
         });
         engine.getTaskService().complete(taskId, variables);
+    }
+
+    /** Returns the personal fields whose new values a variable would hide, because a mapping has set one of their name. */
+    private static List<FormField> findShadowedFields(FormSchema form, Map<String, Object> values, TaskEntity task) {
+        return form.fields().stream()
+                .filter(field ->
+                        field.takesPersonal() && values.containsKey(field.key()) && task.hasVariable(field.key()))
+                .toList();
     }
 
     /** Checks that the user may complete the task with this input, and returns the form's values. */
@@ -339,15 +345,21 @@ public final class DefaultUserTaskService implements UserTaskService {
                     .process(task.getProcessDefinitionId())
                     .taskForms()
                     .get(task.getTaskDefinitionKey());
+            Map<String, Object> copies = new HashMap<>();
+            for (FormField field : findShadowedFields(form, values, task)) {
+                String text = CaseValues.toText(values.get(field.key()));
+                copies.put(
+                        field.key(),
+                        field.isPersonList() || text.equals(FormInputValidator.CLEARED)
+                                ? null
+                                : field.parseStored(text));
+            }
             return new Completion(
                     task.getExecution().getActivityInstanceId(),
                     models.files().formHash(task.getProcessDefinitionId(), key),
                     new FormSubmission(
                             variablesOf(form, values),
-                            form.fields().stream()
-                                    .filter(FormField::takesPersonal)
-                                    .map(FormField::key)
-                                    .collect(Collectors.toSet()),
+                            copies,
                             Optional.of(task.getProcessInstanceId())
                                     .filter(id -> !id.equals(task.getExecution().getRootProcessInstanceId())),
                             Stream.iterate(

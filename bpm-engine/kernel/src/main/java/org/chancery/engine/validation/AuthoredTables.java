@@ -1,6 +1,7 @@
 package org.chancery.engine.validation;
-import java.util.stream.Stream;
+
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The tables whose rows speak in a person's name, as the term {@code author} in {@code owners.txt} declares them. */
 public final class AuthoredTables {

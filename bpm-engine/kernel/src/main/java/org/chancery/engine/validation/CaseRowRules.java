@@ -88,6 +88,7 @@ final class CaseRowRules {
         Set<String> numbers = new TreeSet<>(record.part().cases());
         STATE_TABLES.forEach(table -> rows.changedRows(table).forEach(row -> numbers.add(row.owner.caseNumber())));
         numbers.remove("");
+        checkAppeals(record, rows, index);
         for (String number : numbers) {
             CaseRowRules rules = new CaseRowRules(
                     record, rows, models, number, index.findSalt(record, number).orElseThrow());
@@ -101,6 +102,32 @@ final class CaseRowRules {
             rules.checkTimers();
             new CaseValueRules(record, rules, index).check(values);
         }
+    }
+
+    /** The owner of the original believes an upheld appeal, and opens a new case. */
+    private static void checkAppeals(OpenedRecord record, RowValidator rows, RecordIndex index)
+            throws InvalidRecordException {
+        for (RowChange link : rows.changes("CH_APPEAL")) {
+            RowChange appeal = rows.find("CH_CASE", link.row().text("APPEAL_"));
+            boolean isLodged = appeal.isInsert()
+                    && rows.find("CH_CASE", link.row().text("ORIGINAL_")).before().stream()
+                            .anyMatch(original -> original.text("APPLICANT_")
+                                    .equals(appeal.row().text("APPLICANT_")))
+                    && record.transitions().stream()
+                            .filter(event -> event.type().equals("started")
+                                    && rows.caseNumber(event).equals(link.row().text("APPEAL_")))
+                            .limit(1)
+                            .anyMatch(start -> index.reviewsAppeals(start.inherited("model")));
+            require(
+                    link.isInsert() ? isLodged : !link.isDelete() && !link.updates("ORIGINAL_", "ATTEMPT_"),
+                    Rule.ROWS,
+                    "it has an appeal that nobody has lodged");
+        }
+    }
+
+    /** Returns whether the activity instance or process with this tag is open after the record. */
+    boolean isOpen(String tag) {
+        return started.containsKey(tag) || !ended.containsKey(tag) && rows.wasOpen(number, tag);
     }
 
     String number() {
@@ -197,7 +224,8 @@ final class CaseRowRules {
     private void checkRequests() throws InvalidRecordException {
         for (RowChange request : changes("CH_TASK_REQUEST")) {
             RowChange.Row row = request.row();
-            Stream<ParsedTransition> own = events.stream().filter(event -> event.text("request").equals(row.text("ID_")));
+            Stream<ParsedTransition> own =
+                    events.stream().filter(event -> event.text("request").equals(row.text("ID_")));
             boolean stated;
             if (request.isInsert()) {
                 stated = row.text("KIND_").equals("REWORK")
@@ -273,6 +301,18 @@ final class CaseRowRules {
         Set<String> groups = findElement(started.get(tag)).orElseThrow().groups();
         return groups.isEmpty()
                 || groups.stream().anyMatch(group -> (link.text("GROUP_ID_") + "-").startsWith(group + "-"));
+    }
+
+    /** Returns whether the record takes a token from the instance, element and process that the event names. */
+    boolean hadToken(ParsedTransition event) {
+        return changes("ACT_RU_EXECUTION").stream()
+                .flatMap(execution -> execution.before().stream())
+                .anyMatch(token -> tagOf(token).equals(event.text("instance"))
+                        && token.text("ACT_ID_").equals(event.text("element"))
+                        && rows.find("ACT_RE_PROCDEF", token.text("PROC_DEF_ID_"))
+                                .row()
+                                .text("KEY_")
+                                .equals(event.inherited("process")));
     }
 
     private String tagOf(RowChange.Row execution) {

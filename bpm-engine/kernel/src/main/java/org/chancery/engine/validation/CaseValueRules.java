@@ -1,8 +1,4 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.conformance.ModelElement;
-import java.util.stream.Collectors;
-import org.chancery.engine.template.TaskTemplates;
-import org.chancery.engine.spi.template.TemplateProperties;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -14,16 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.StoredVariable;
+import org.chancery.engine.conformance.ModelElement;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
 import org.chancery.engine.spi.conformance.RecordedRows;
 import org.chancery.engine.spi.conformance.RowChange;
 import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.template.TaskTemplates;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.MemberSignature;
 import org.chancery.ledger.Violation.Rule;
@@ -44,6 +44,16 @@ final class CaseValueRules {
     private final RecordIndex index;
     /** The values that the events state, by name. */
     private final Map<String, List<Predicate<StoredVariable>>> variables = new HashMap<>();
+    /** The values that nothing later in the record can have replaced. */
+    private final List<LastValue> lastValues = new ArrayList<>();
+
+    /** @param scope its tag; empty for a mapping, whose event does not say which scope holds its target */
+    private record LastValue(
+            ParsedTransition event, Optional<String> scope, String name, Predicate<StoredVariable> value) {}
+
+    /** The names of the input parameters that the record sets. */
+    private final Set<String> inputs = new HashSet<>();
+
     /** The commitments of the personal fields that the events state. */
     private final Map<String, String> fields = new HashMap<>();
 
@@ -55,29 +65,46 @@ final class CaseValueRules {
 
     void check(List<CommittedValue> committed) throws InvalidRecordException {
         collectStatedValues(committed);
+        checkSources();
         checkVariables();
         checkFields();
-        checkSources();
     }
 
     private void collectStatedValues(List<CommittedValue> committed) {
-        for (CommittedValue value : committed) {
-            ParsedTransition event = record.transitions().get(value.transition());
-            if (isOwn(event, "entered")) {
-                fields.put(value.name(), value.opened().orElseThrow().value());
-            } else if (isOwn(event, "variable")) {
-                String text = value.opened().orElseThrow().value();
-                state(value.name(), stored -> stored.toString().equals(text));
+        for (int position = 0; position < record.transitions().size(); position++) {
+            ParsedTransition event = record.transitions().get(position);
+            for (CommittedValue value : committed) {
+                if (value.transition() == position && isOwn(event, "entered")) {
+                    fields.put(value.name(), value.opened().orElseThrow().value());
+                } else if (value.transition() == position && isOwn(event, "variable")) {
+                    String text = value.opened().orElseThrow().value();
+                    state(event, value.name(), stored -> stored.toString().equals(text));
+                }
             }
-        }
-        record.transitions().stream()
-                .filter(event -> isOwn(event, "variable"))
-                .forEach(event -> event.members()
+            if (isOwn(event, "variable")) {
+                event.members()
                         .path("facts")
                         .forEachEntry((name, fact) -> state(
+                                event,
                                 name,
                                 stored -> !stored.isPersonal()
-                                        && CaseValues.areEqual(stored.value(), CaseValueCodec.decode(fact)))));
+                                        && CaseValues.areEqual(stored.value(), CaseValueCodec.decode(fact))));
+            }
+        }
+    }
+
+    private void state(ParsedTransition event, String name, Predicate<StoredVariable> value) {
+        state(name, value);
+        Optional<String> scope = Optional.of(event.text("instance"))
+                .filter(_ -> event.text("mapping").isEmpty());
+        if (event.text("mapping").equals("input")) {
+            inputs.add(name);
+            return;
+        }
+        lastValues.removeIf(earlier -> earlier.name().equals(name)
+                && earlier.event().inherited("process").equals(event.inherited("process"))
+                && (scope.isEmpty() || earlier.scope().isEmpty() || scope.equals(earlier.scope())));
+        lastValues.add(new LastValue(event, scope, name, value));
     }
 
     private boolean isOwn(ParsedTransition event, String type) {
@@ -150,6 +177,56 @@ final class CaseValueRules {
                     Rule.ROWS,
                     "a variable does not end with its last value");
         }
+        checkLastValues(latest.keySet(), root);
+    }
+
+    /**
+     * People decide on what the rows show, and later steps are checked against the events, so the two must not part.
+     *
+     * @param written the ids of the variables in the record's history. A row does not change if it gets the same value again.
+     */
+    private void checkLastValues(Set<Object> written, String root) throws InvalidRecordException {
+        List<RowChange.Row> live = Stream.concat(
+                        file.changes("ACT_RU_VARIABLE").stream(),
+                        written.stream().map(id -> file.rows().find("ACT_RU_VARIABLE", id)))
+                .flatMap(variable -> variable.after().stream())
+                .toList();
+        for (RowChange.Row row : live) {
+            require(
+                    row.text("VAR_SCOPE_")
+                            .equals(row.text(row.text("TASK_ID_").isEmpty() ? "EXECUTION_ID_" : "TASK_ID_")),
+                    Rule.ROWS,
+                    "a variable is in two scopes");
+        }
+        for (LastValue last : lastValues) {
+            boolean stored = false;
+            for (RowChange.Row row : live) {
+                stored |= row.text("NAME_").equals(last.name())
+                        && (!last.scope().equals(Optional.of(""))
+                                || row.text("VAR_SCOPE_").equals(root))
+                        && holds(row, last.value());
+            }
+            require(stored || mayBeGone(last), Rule.ROWS, "it does not store the last value of " + last.name());
+        }
+    }
+
+    /** Returns whether the scope that holds a value may have ended in this record. */
+    private boolean mayBeGone(LastValue last) {
+        return last.scope()
+                .map(tag -> !file.isOpen(tag))
+                .orElseGet(() -> inputs.contains(last.name())
+                        || file.changes("ACT_RU_VARIABLE").stream()
+                                .anyMatch(row -> row.isDelete()
+                                        && row.row().text("NAME_").equals(last.name())
+                                        && hasEnded(row.row()))
+                        || file.events().stream()
+                                .anyMatch(end -> end.type().matches("completed|cancelled")
+                                        && end.text("element")
+                                                .equals(last.event().inherited("process"))));
+    }
+
+    private static boolean holds(RowChange.Row row, Predicate<StoredVariable> value) throws InvalidRecordException {
+        return value.test(toVariable(row.get("TYPE_"), row.get("TEXT_"), row.get("LONG_")));
     }
 
     private StoredVariable requireStated(String name, Object type, Object text, Object number)
@@ -233,9 +310,12 @@ final class CaseValueRules {
         return !value.personal()
                 && (LEGAL_CLOCK.contains(name) && file.has("deadlines")
                         || file.events().stream()
-                                .flatMap(event -> file.findElement(event).stream().filter(_ -> isStep(event)))
+                                .flatMap(event ->
+                                        file.findElement(event).stream().filter(_ -> isStep(event)))
                                 .anyMatch(element -> element.suppliedNames().contains(name))
-                        || findStepsRunningAt(value).anyMatch(step -> outputsOf(step).contains(name))
+                        || findStepsRunningAt(value)
+                                .anyMatch(step -> step.resultVariable().equals(name)
+                                        || outputsOf(step).contains(name))
                         || isVoidedAnswer(name));
     }
 
@@ -246,11 +326,14 @@ final class CaseValueRules {
                 || value.personal() && !isByGuest(record) && file.has("request-closed")
                 || findStepsRunningAt(value)
                         .anyMatch(step -> step.hasListeners()
-                                || !step.handler().isEmpty() && TaskTemplates.find(step.handler()).isEmpty());
+                                || !step.handler().isEmpty()
+                                        && TaskTemplates.find(step.handler()).isEmpty());
     }
 
-    private static boolean isStep(ParsedTransition event) {
-        return event.type().matches("started|passed|completed|cancelled");
+    /** The checker does not compare a cancellation's element with the model, so its token must confirm it. */
+    private boolean isStep(ParsedTransition event) {
+        return event.type().matches("started|passed|completed")
+                || event.type().equals("cancelled") && file.hadToken(event);
     }
 
     /** Returns the step that has started last, or else the one that the command has come for. */
@@ -259,7 +342,10 @@ final class CaseValueRules {
                 .filter(event -> isOwn(event, "started") || isOwn(event, "passed"))
                 .toList();
         Stream<ParsedTransition> running = steps.isEmpty()
-                ? file.events().stream().filter(CaseValueRules::isStep).filter(event -> !event.type().equals("started")).limit(1)
+                ? file.events().stream()
+                        .filter(this::isStep)
+                        .filter(event -> !event.type().equals("started"))
+                        .limit(1)
                 : Stream.of(steps.getLast());
         return running.flatMap(event -> file.findElement(event).stream());
     }
@@ -292,7 +378,9 @@ final class CaseValueRules {
 
     /** Returns the answers of guests, which later records must know. Replay needs them too, but checks nothing. */
     static Stream<String> factsOf(OpenedRecord record, RecordedRows rows) {
-        return Assignment.listIn(record, rows).stream().filter(Assignment::byGuest).map(Assignment::key);
+        return Assignment.listIn(record, rows).stream()
+                .filter(Assignment::byGuest)
+                .map(Assignment::key);
     }
 
     private static boolean isByGuest(OpenedRecord record) {
@@ -308,7 +396,8 @@ final class CaseValueRules {
      * @param submitted whether it has come with the command, before any step
      * @param byGuest whether another organisation has compared it with its user's form
      */
-    private record Assignment(int position, String number, String name, boolean personal, boolean submitted, boolean byGuest) {
+    private record Assignment(
+            int position, String number, String name, boolean personal, boolean submitted, boolean byGuest) {
 
         static List<Assignment> listIn(OpenedRecord record, RecordedRows rows) {
             List<Assignment> values = new ArrayList<>();
@@ -317,7 +406,8 @@ final class CaseValueRules {
                     .filter(_ -> isByGuest(record))
                     .orElse("-");
             boolean hasForm = !record.decisions().isEmpty()
-                    || !guestsCase.equals("-") && rows.find("CH_CASE", guestsCase).isInsert();
+                    || !guestsCase.equals("-")
+                            && rows.find("CH_CASE", guestsCase).isInsert();
             int firstStep = record.firstStep();
             for (int position = 0; position < record.transitions().size(); position++) {
                 ParsedTransition event = record.transitions().get(position);
@@ -327,13 +417,14 @@ final class CaseValueRules {
                         || event.type().equals("variable")
                                 && event.text("mapping").isEmpty()) {
                     int at = position;
- String number = rows.caseNumber(event);
+                    String number = rows.caseNumber(event);
                     boolean compared = number.equals(guestsCase)
                             && (hasForm && submitted || personal && record.has("request-closed"));
                     Stream.of("set", "facts")
                             .flatMap(member -> event.members().path(member).propertyNames().stream())
                             .map(name -> name.replaceFirst("\\[\\d+]$", ""))
-                            .forEach(name -> values.add(new Assignment(at, number, name, personal, submitted, compared)));
+                            .forEach(name ->
+                                    values.add(new Assignment(at, number, name, personal, submitted, compared)));
                 }
             }
             return values;

@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import java.util.stream.Collectors;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.TableDefinition;
@@ -25,7 +25,8 @@ import org.chancery.engine.spi.conformance.RowChange;
  * @param fallbacks the first that names an owner does so if no term has
  * @param authors the columns that name who has written the row
  */
-record OwnershipPolicy(String keyPrefix, List<String> columns, List<Term> terms, List<Term> fallbacks, List<Term> authors) {
+record OwnershipPolicy(
+        String keyPrefix, List<String> columns, List<Term> terms, List<Term> fallbacks, List<Term> authors) {
     private static final Pattern SELECTOR = Pattern.compile("(\\w+)(?:\\[(.+)]|\\((.+)\\))?");
     private static final OwnershipPolicy UNDECLARED =
             new OwnershipPolicy("", List.of(), List.of(), List.of(new Term("nobody", "", "")), List.of());
@@ -50,7 +51,8 @@ record OwnershipPolicy(String keyPrefix, List<String> columns, List<Term> terms,
                         MatchResult selector =
                                 SELECTOR.matcher(words[0]).results().findFirst().orElseThrow();
                         Map<Boolean, List<Term>> byRole = parseTerms(words[1]).stream()
-                                .collect(Collectors.partitioningBy(term -> term.kind().equals("author")));
+                                .collect(Collectors.partitioningBy(
+                                        term -> term.kind().equals("author")));
                         byTable.computeIfAbsent(selector.group(1), _ -> new ArrayList<>())
                                 .add(new OwnershipPolicy(
                                         Objects.requireNonNullElse(selector.group(2), ""),

@@ -1,11 +1,10 @@
 package org.chancery.engine.validation;
-import java.util.List;
-import org.chancery.engine.spi.conformance.RowChange;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RowChange;
 import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.Violation.Rule;
 
@@ -87,7 +87,8 @@ final class OwnershipRules {
             // Before the ledger is shared, a row can precede what says where its person belongs.
             case "person" ->
                 Optional.of(new RowOwner(RowOwner.Type.PERSON, value, ""))
-                        .filter(_ -> record.executor().isEmpty() || findPerson(value).isPresent());
+                        .filter(_ ->
+                                record.executor().isEmpty() || findPerson(value).isPresent());
             case "custodian" -> findCustodian(term.table(), value);
             default -> findOwner(referredRow(term, value));
         });
@@ -152,7 +153,8 @@ final class OwnershipRules {
     }
 
     private Optional<MemberRoster.Member> findMember(RowOwner owner) {
-        return (owner.type() == RowOwner.Type.PERSON ? findPerson(owner.name()).orElse(RowOwner.PORTAL) : owner).member(roster);
+        return (owner.type() == RowOwner.Type.PERSON ? findPerson(owner.name()).orElse(RowOwner.PORTAL) : owner)
+                .member(roster);
     }
 
     void check() throws InvalidRecordException {
@@ -178,7 +180,8 @@ final class OwnershipRules {
     private void checkAuthors(RowChangeSet.Entry row) throws InvalidRecordException {
         for (OwnershipPolicy.Term term : schema.policies().forRow(row).authors()) {
             RowChange change = row.toChange();
-            for (RowChange.Row side : Stream.concat(change.before().stream(), change.after().stream()).toList()) {
+            for (RowChange.Row side : Stream.concat(change.before().stream(), change.after().stream())
+                    .toList()) {
                 String person = side.text(term.column());
                 if (!person.isEmpty()) {
                     checkAuthor(row, side, person);
@@ -187,11 +190,14 @@ final class OwnershipRules {
         }
     }
 
-    private void checkAuthor(RowChangeSet.Entry row, RowChange.Row values, String person) throws InvalidRecordException {
+    private void checkAuthor(RowChangeSet.Entry row, RowChange.Row values, String person)
+            throws InvalidRecordException {
         RowOwner author = findPerson(person)
-                .or(() -> record.part().actor().filter(person::equals).map(_ -> RowOwner.department(record.actor("org"))))
+                .or(() ->
+                        record.part().actor().filter(person::equals).map(_ -> RowOwner.department(record.actor("org"))))
                 .orElse(RowOwner.PORTAL);
-        if (!author.member(roster).equals(roster.findByDepartment(record.actor("org"))) && !isFiledDocument(row, person)) {
+        if (!author.member(roster).equals(roster.findByDepartment(record.actor("org")))
+                && !isFiledDocument(row, person)) {
             requireExecutor(author, "the author of a row of " + row.table.name());
         }
         // The applicant sees only the department of a member of staff.
@@ -199,7 +205,8 @@ final class OwnershipRules {
                 row.before.isPresent() && !row.toChange().updates("ORG_")
                         || row.table.indexOf("ORG_") < 0
                         || author.member(roster).equals(Optional.of(roster.ownerOfDepartment(values.text("ORG_"))))
-                        || rows.find(schema.tables().require("CH_CASE"), row.key[0]).toChange().row().text("APPLICANT_").equals(person),
+                        || rows.find(schema.tables().require("CH_CASE"), row.key[0]).after().stream()
+                                .anyMatch(file -> file.text("APPLICANT_").equals(person)),
                 Rule.AUTHORITY,
                 "it writes in the name of another organisation's department");
     }
@@ -301,7 +308,8 @@ final class OwnershipRules {
         if (byExecutor
                 && record.part().cases().equals(List.of(file.text("NUMBER_")))
                 && record.transitions().stream()
-                        .anyMatch(event -> event.type().matches("reopened|filed-on-behalf") && event.members().has("for"))) {
+                        .anyMatch(event -> event.type().matches("reopened|filed-on-behalf")
+                                && event.members().has("for"))) {
             state.add(FILED + file.text("NUMBER_") + " " + file.text("APPLICANT_"));
         }
     }

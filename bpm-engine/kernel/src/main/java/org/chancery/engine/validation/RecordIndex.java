@@ -1,19 +1,22 @@
 package org.chancery.engine.validation;
-import java.util.ArrayList;
-import java.util.List;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.model.FormIncludes;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.ModelXmlParser;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.record.RecordDigests;
+import org.w3c.dom.Element;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -51,7 +54,7 @@ final class RecordIndex {
         try {
             JsonNode form = JsonCodec.parse(includes.resolve(text));
             String id = form.path("id").asString("");
-components(form)
+            components(form)
                     .filter(field -> !field.path("readonly").asBoolean(false)
                             && !field.path("disabled").asBoolean(false))
                     .map(field -> field.path("key").asString(field.path("path").asString("")))
@@ -74,6 +77,17 @@ components(form)
 
     Optional<byte[]> findFile(String hash) {
         return state.get(FILE + hash);
+    }
+
+    boolean reviewsAppeals(String modelHash) {
+        return findFile(modelHash)
+                .flatMap(file -> ModelXmlParser.tryParse(new String(file, StandardCharsets.UTF_8)))
+                .map(model -> model.getElementsByTagNameNS("*", "property"))
+                .filter(properties -> IntStream.range(0, properties.getLength())
+                        .mapToObj(position -> (Element) properties.item(position))
+                        .anyMatch(property -> property.getAttribute("name").equals("reviewsAppeals")
+                                && property.getAttribute("value").equals("true")))
+                .isPresent();
     }
 
     boolean hasSalt(String caseNumber) {

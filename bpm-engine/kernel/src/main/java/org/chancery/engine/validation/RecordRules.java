@@ -1,5 +1,4 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.spi.record.ParsedTransition;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
@@ -12,6 +11,7 @@ import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.MemberRoster;
@@ -100,11 +100,14 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
                 Rule.FORMAT,
                 "it has a member that is null or a fraction");
         require(
-                !members.has("process") || members.has("model") && members.path("version").isIntegralNumber(),
+                !members.has("process")
+                        || members.has("model") && members.path("version").isIntegralNumber(),
                 Rule.FORMAT,
                 "it names a process without its model and version");
         require(
-                !members.has("model") || members.has("process") || members.has("resource"),
+                !members.has("model")
+                        || members.has("process")
+                        || members.path("type").asString("").equals("deployed"),
                 Rule.FORMAT,
                 "it names a model without its process");
     }

@@ -41,6 +41,7 @@ final class RowValidator implements RecordedRows {
     private static final String ACCOUNT_SEQUENCE = "account sequence";
     private static final String ARCHIVED = "archived ";
     private static final String HISTORY = "history ";
+    private static final String OPEN = "open ";
     /** The history tables in which nodes look up a row's case by its id. */
     private static final Set<String> INDEXED_HISTORY = Set.of("ACT_HI_PROCINST", "ACT_HI_TASKINST");
 
@@ -123,6 +124,11 @@ final class RowValidator implements RecordedRows {
     /** Returns whether an earlier record has one of the {@linkplain CaseValueRules#factsOf facts}. */
     boolean remembers(String fact) {
         return state.contains(fact);
+    }
+
+    /** Returns whether an earlier record has left this activity instance open. A case's own process has no tag. */
+    boolean wasOpen(String caseNumber, String tag) {
+        return state.contains(OPEN + caseNumber + " " + tag);
     }
 
     /** Returns the numbers of the cases that the record repairs with the others' approval. */
@@ -326,6 +332,16 @@ final class RowValidator implements RecordedRows {
                                 && INDEXED_HISTORY.contains(row.table().name()))
                         .forEach(row -> state.put(
                                 HISTORY + row.table().name() + row.key()[0], root.getBytes(StandardCharsets.UTF_8))));
+        for (ParsedTransition event : record.transitions()) {
+            String instance = OPEN + caseNumber(event) + " " + event.text("instance");
+            if (event.type().equals("started")) {
+                state.add(instance);
+            } else if (event.type().matches("completed|cancelled")
+                    && (!event.text("instance").isEmpty()
+                            || event.text("element").equals(event.inherited("process")))) {
+                state.remove(instance);
+            }
+        }
         CaseValueRules.factsOf(record, this).forEach(state::add);
         keys.store();
         new SystemMapRules(state, record, this).store();

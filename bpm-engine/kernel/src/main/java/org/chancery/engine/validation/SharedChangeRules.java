@@ -1,14 +1,9 @@
 package org.chancery.engine.validation;
-import java.io.IOException;
-import org.chancery.engine.api.model.ModelXmlParser;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +12,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.ModelXmlParser;
 import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
@@ -32,6 +29,9 @@ import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.Violation.Rule;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
 
 /**
  * Checks the changes that concern all organisations: releases, repairs of cases, calendars and schema versions. Each needs
@@ -111,7 +111,8 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
             rows.requireApproved("nodes " + change.list() + " " + Sha256.base64Url(change.text()));
         }
         require(
-                event.members().has(ClusterMembership.REPEATABLE_KEYS) || !event.members().has("keys"),
+                event.members().has(ClusterMembership.REPEATABLE_KEYS)
+                        || !event.members().has("keys"),
                 Rule.SHARED_CHANGE,
                 "the nodes cannot check that they all receive the same key");
         String own = "(remove|renew) " + rows.executor().node() + "( .*)?";
@@ -176,13 +177,13 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                     : isDeclaredBy(entry, processes, files);
             boolean isStated = !table.matches("ACT_RE_PROCDEF|ACT_RE_DECISION_DEF")
                     || stated.remove(List.of(
-                            change.row().text("RESOURCE_NAME_"),
-                            change.row().text("KEY_"),
-                            Long.toString(change.row().number("VERSION_"))))
-                    && defines(
-                            contents.get(change.row().text("RESOURCE_NAME_")),
-                            table.equals("ACT_RE_PROCDEF") ? "process" : "decision",
-                            change.row().text("KEY_"));
+                                    change.row().text("RESOURCE_NAME_"),
+                                    change.row().text("KEY_"),
+                                    Long.toString(change.row().number("VERSION_"))))
+                            && defines(
+                                    contents.get(change.row().text("RESOURCE_NAME_")),
+                                    table.equals("ACT_RE_PROCDEF") ? "process" : "decision",
+                                    change.row().text("KEY_"));
             require(fits && isStated, Rule.ROWS, "its row of " + table + " does not belong to the release");
         }
         require(
@@ -196,7 +197,8 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
         try {
             NodeList found = ModelXmlParser.parse(model).getElementsByTagNameNS("*", element);
             return IntStream.range(0, found.getLength())
-                    .anyMatch(position -> ((Element) found.item(position)).getAttribute("id").equals(key));
+                    .anyMatch(position ->
+                            ((Element) found.item(position)).getAttribute("id").equals(key));
         } catch (SAXException | IOException unreadable) {
             return false;
         }
@@ -213,11 +215,10 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
         }
         for (String column : owners) {
             if (!(change.before().stream()
-                                    .allMatch(row ->
-                                            processes.contains(row.text(column).split(" ")[0]))
-                            && change.after().stream()
-                                    .allMatch(row -> processes.containsAll(
-                                            List.of(row.text(column).split(" ")))))) {
+                            .allMatch(row -> processes.contains(row.text(column).split(" ")[0]))
+                    && change.after().stream()
+                            .allMatch(row -> processes.containsAll(
+                                    List.of(row.text(column).split(" ")))))) {
                 return false;
             }
         }
@@ -230,11 +231,14 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
     private static boolean hasItsFile(RowChangeSet.Entry entry, Map<String, String> files) {
         RowChange change = entry.toChange();
         boolean hasText = entry.table.indexOf("FILE_") >= 0;
-        boolean isNamed = entry.table.name().startsWith("CH_") && entry.table.keyColumns().matches("(NAME_|ID_|BOOK_).*");
+        boolean isNamed =
+                entry.table.name().startsWith("CH_") && entry.table.keyColumns().matches("(NAME_|ID_|BOOK_).*");
         return !isNamed
                 || !change.isInsert() && !(hasText && change.updates("FILE_"))
                 || files.entrySet().stream()
                         .filter(file -> (file.getKey() + ".").startsWith(entry.key[0] + "."))
-                        .anyMatch(file -> !hasText || file.getValue().equals(ModelFiles.hash(change.row().text("FILE_"))));
+                        .anyMatch(file -> !hasText
+                                || file.getValue()
+                                        .equals(ModelFiles.hash(change.row().text("FILE_"))));
     }
 }

@@ -75,7 +75,8 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
         // Whoever a draft belongs to erases its key, in batches that one wrong row would block.
         require(
                 rows.changes("CH_APPLICATION_DRAFT").stream()
-                                .allMatch(draft -> draft.row().text("KEY_ID_").startsWith(DRAFT_KEY) && !draft.updates("PERSON_ID_"))
+                                .allMatch(draft -> draft.row().text("KEY_ID_").startsWith(DRAFT_KEY)
+                                        && !draft.updates("PERSON_ID_"))
                         && rows.changes("CH_STAFF").stream().noneMatch(RowChange::isDelete),
                 Rule.ROWS,
                 "it leaves a draft whose key nobody can erase");
@@ -117,7 +118,8 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
         inState("CH_SUBJECT_ERASURE", "CONFIRMED").forEach(row -> state.add(ERASABLE + row.text("SUBJECT_")));
         inState("CH_ACCOUNT", "ERASING").forEach(row -> state.add(ERASABLE + ACCOUNT_KEY + row.text("PERSON_")));
         for (RowChange draft : rows.changes("CH_APPLICATION_DRAFT")) {
-            state.putLong(DRAFT_EXPIRY + draft.row().text("KEY_ID_"), draft.row().number("EXPIRES_AT_"));
+            state.putLong(
+                    DRAFT_EXPIRY + draft.row().text("KEY_ID_"), draft.row().number("EXPIRES_AT_"));
         }
     }
 

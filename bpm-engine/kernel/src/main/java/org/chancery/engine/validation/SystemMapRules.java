@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.LongStream;
+import org.chancery.engine.api.bundle.KeyValueStore;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.gate.OpenedRecord;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
@@ -42,10 +44,30 @@ record SystemMapRules(ValidatorStateFile state, OpenedRecord record, RowValidato
                         entry.isInsert() && isRecipient(key),
                         Rule.AUTHORITY,
                         "it takes another organisation's message");
+            } else if (map.startsWith("issued.")) {
+                require(entry.isInsert() && isDrawn(map, key), Rule.ROWS, "it takes a number that it has not drawn");
+            } else if (map.startsWith("chancery.deviation")) {
+                require(
+                        rows.ownsCase(key.split(" ")[0]),
+                        Rule.AUTHORITY,
+                        "it decides on another organisation's deviation");
+            } else if (map.equals("chancery.approved-migrations")) {
+                require(
+                        rows.executor().ownsService(key.split(" ")[0]),
+                        Rule.AUTHORITY,
+                        "it approves another organisation's migration");
             } else if (map.startsWith("chancery.node-")) {
                 require(entry.isInsert() && fitsProposal(map, key, value), Rule.ROWS, "it spoils a change of nodes");
             }
         }
+    }
+
+    private boolean isDrawn(String counter, String key) {
+        RowChange drawn = rows.find("CH_COUNTER", counter);
+        return LongStream.rangeClosed(
+                        drawn.before().map(row -> row.number("VALUE_")).orElse(0L) + 1,
+                        drawn.after().map(row -> row.number("VALUE_")).orElse(0L))
+                .anyMatch(number -> key.endsWith(KeyValueStore.numberedKey("", number)));
     }
 
     /** Anyone may refuse a message for a case that does not exist. */

@@ -1,24 +1,24 @@
 package org.chancery.engine.signing;
-import org.chancery.engine.api.document.DocumentService;
-import java.util.function.Function;
-import org.chancery.engine.api.identity.CommandIdContext;
-import java.nio.charset.StandardCharsets;
-import java.util.function.BiFunction;
-import java.util.Set;
-import org.chancery.engine.api.task.StandardActionService;
-import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
 import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.document.DocumentService;
+import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.cases.LicenceModels;
 import org.chancery.engine.command.ServiceCall;
@@ -183,6 +183,12 @@ class CommandRecordMatcherTest {
                 asked,
                 honest.withEvent("{\"facts\":{\"verdict\":\"grant\"},\"type\":\"variable\"}"),
                 "overwrites verdict");
+        assertRefused(
+                asked,
+                honest.replace(
+                        "\\{\"verdict\":\"supplement\"},\"set\"",
+                        "{\"reason\":\"Fraud\",\"verdict\":\"supplement\"},\"set\""),
+                "other variables");
         assertRefused(asked, honest.replace("\"type\":\"variable\"", "\"instance\":\"other\",$0"), "another scope");
     }
 
@@ -224,14 +230,20 @@ class CommandRecordMatcherTest {
                 "member kind");
 
         engine.components().local().invoke(ask);
-        String request = engine.service(StandardActionService.class).options(AMR_LI, task).requests().getFirst().id();
+        String request = engine.service(StandardActionService.class)
+                .options(AMR_LI, task)
+                .requests()
+                .getFirst()
+                .id();
         BiFunction<StandardActionService.State, String, ServiceCall> answer =
                 (result, text) -> command("standard-actions.answer", AMR_WANG, number, request, result, text);
         ServiceCall refusal = answer.apply(StandardActionService.State.REJECTED, "No");
 
         assertThat(compare(refusal, recordUnderOneId(refusal))).isEmpty();
-        assertRefused(refusal, recordUnderOneId(answer.apply(StandardActionService.State.APPROVED, "No")), "member result");
-        assertRefused(refusal, recordUnderOneId(answer.apply(StandardActionService.State.REJECTED, "Yes")), "has written");
+        assertRefused(
+                refusal, recordUnderOneId(answer.apply(StandardActionService.State.APPROVED, "No")), "member result");
+        assertRefused(
+                refusal, recordUnderOneId(answer.apply(StandardActionService.State.REJECTED, "Yes")), "has written");
         assertRefused(
                 refusal,
                 recordUnderOneId(refusal).withEvent("{\"set\":{\"name\":\"x\"},\"type\":\"entered\"}"),
@@ -240,23 +252,26 @@ class CommandRecordMatcherTest {
 
     @Test
     void leaderCannotChangeOrAddACommentOrADocument() {
-        Function<String, ServiceCall> comment = text -> command("documents.comment", AMR_LI, number, text, List.of(), Set.of());
-        Function<String, ServiceCall> attach = text ->
-                command("documents.attach", FOUNDER, number, "", "plan.txt", text.getBytes(StandardCharsets.UTF_8), Set.of());
+        Function<String, ServiceCall> comment =
+                text -> command("documents.comment", AMR_LI, number, text, List.of(), Set.of());
+        Function<String, ServiceCall> attach = text -> command(
+                "documents.attach", FOUNDER, number, "", "plan.txt", text.getBytes(StandardCharsets.UTF_8), Set.of());
         for (String text : List.of("One", "Two")) { // stores the content, so that each later upload has one record
-            engine.service(DocumentService.class)
-                    .withdrawDocument(FOUNDER, number, (String) engine.components().local().invoke(attach.apply(text)));
+            engine.service(DocumentService.class).withdrawDocument(FOUNDER, number, (String)
+                    engine.components().local().invoke(attach.apply(text)));
         }
 
         for (Function<String, ServiceCall> write : List.of(comment, attach)) {
-            assertThat(compare(write.apply("One"), recordUnderOneId(write.apply("One")))).isEmpty();
+            assertThat(compare(write.apply("One"), recordUnderOneId(write.apply("One"))))
+                    .isEmpty();
             assertRefused(write.apply("One"), recordUnderOneId(write.apply("Two")), "has written");
         }
         assertRefused(
                 comment.apply("One"),
                 recordUnderOneId(comment.apply("One")).withColumn("CH_COMMENT", "ORG_", _ -> "tax"),
                 "other readers");
-        assertRefused(command("tasks.claim", AMR_LI, task), recordUnderOneId(comment.apply("One")), "writes to CH_COMMENT");
+        assertRefused(
+                command("tasks.claim", AMR_LI, task), recordUnderOneId(comment.apply("One")), "writes to CH_COMMENT");
     }
 
     @ParameterizedTest

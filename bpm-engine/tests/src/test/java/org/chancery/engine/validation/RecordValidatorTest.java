@@ -1,7 +1,4 @@
 package org.chancery.engine.validation;
-import java.util.HashMap;
-import java.util.function.Function;
-import org.chancery.engine.api.task.StandardActionService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -11,14 +8,17 @@ import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.SharedEngine;
 import org.chancery.engine.fixtures.TestActors;
@@ -322,6 +322,16 @@ class RecordValidatorTest {
     }
 
     @Test
+    void rowsMustHoldTheLastValueThatTheEventsState() {
+        String again = "$0AAAAAAAAAAAAAAAAAAAAAA {\"facts\":{\"verdict\":\"grant\"},\"type\":\"variable\"}\n";
+
+        assertRejected(
+                signedByMarket(decision.replace(".*\"type\":\"variable\"}\n", again)),
+                Rule.ROWS,
+                "the last value of verdict");
+    }
+
+    @Test
     void eventWithoutACaseGivesNoRight() {
         for (String type : List.of("completed", "passed", "reopened")) {
             assertRejected(unsignedEvent("{\"case\":\"\",\"type\":\"" + type + "\"}"), Rule.FORMAT, "has no case");
@@ -330,16 +340,21 @@ class RecordValidatorTest {
 
     @Test
     void ownerCannotPlantAValueThatHidesALaterAnswer() {
-        String task = decision.opened().transitions().get(decision.opened().decisions().iterator().next()).text("instance");
+        String task = decision.opened()
+                .transitions()
+                .get(decision.opened().decisions().iterator().next())
+                .text("instance");
 
         assertRejected(
-                unsignedEvent("{\"facts\":{\"verdict\":\"grant\"},\"instance\":\"" + task + "\",\"type\":\"variable\"}"),
+                unsignedEvent(
+                        "{\"facts\":{\"verdict\":\"grant\"},\"instance\":\"" + task + "\",\"type\":\"variable\"}"),
                 Rule.AUTHORITY,
                 "no form or step sets verdict");
     }
 
     @Test
-    void memberOfAnotherTypeMeansTheSameToEveryRule() {
+    void memberOfAnotherTypeMeansTheSameToEveryRule(@TempDir Path directory) {
+        ignoreRows(directory);
         complete(AMR_LI, ASK_FOR_MORE);
         member.follow();
 
@@ -359,18 +374,34 @@ class RecordValidatorTest {
         actions.askColleague(AMR_LI, task, TestActors.AMR_WANG, true, "Agreed?");
         member.follow();
         String request = actions.options(AMR_LI, task).requests().getFirst().id();
-        Function<RowImage, LedgerEntry> write = row -> member.sign(eventOnly("{\"type\":\"changed\"}").withRow(row), LIAR);
+        Function<RowImage, LedgerEntry> write =
+                row -> member.sign(eventOnly("{\"type\":\"changed\"}").withRow(row), LIAR);
         Map<String, Object> comment = Map.of(
-                "CASE_NUMBER_", number, "ID_", "new", "CIPHERTEXT_", new byte[1], "BY_", AMR_LI.personId(), "ORG_", "amr", "AT_", 1);
+                "CASE_NUMBER_",
+                number,
+                "ID_",
+                "new",
+                "CIPHERTEXT_",
+                new byte[1],
+                "BY_",
+                AMR_LI.personId(),
+                "ORG_",
+                "amr",
+                "AT_",
+                1);
         Map<String, Object> altered = Map.of("CASE_NUMBER_", number, "ID_", request, "CIPHERTEXT_", new byte[1]);
         Map<String, Object> approval = Map.of("CASE_NUMBER_", number, "NUMBER_", 1, "STATE_", "APPROVED");
 
-        assertRejected(write.apply(ForgedRecord.row(Change.INSERT, "CH_COMMENT", comment)), Rule.AUTHORITY, "the author");
+        assertRejected(
+                write.apply(ForgedRecord.row(Change.INSERT, "CH_COMMENT", comment)), Rule.AUTHORITY, "the author");
         Map<String, Object> asOffice = new HashMap<>(comment);
         asOffice.put("BY_", member.scopeOf(LIAR).personId(UUID.randomUUID()));
-        assertRejected(write.apply(ForgedRecord.row(Change.INSERT, "CH_COMMENT", asOffice)), Rule.AUTHORITY, "department");
-        assertRejected(write.apply(ForgedRecord.row(Change.UPDATE, "CH_COMMENT", altered)), Rule.AUTHORITY, "the author");
-        assertRejected(write.apply(ForgedRecord.row(Change.UPDATE, "CH_TASK_REQUEST", approval)), Rule.ROWS, "its requests");
+        assertRejected(
+                write.apply(ForgedRecord.row(Change.INSERT, "CH_COMMENT", asOffice)), Rule.AUTHORITY, "department");
+        assertRejected(
+                write.apply(ForgedRecord.row(Change.UPDATE, "CH_COMMENT", altered)), Rule.AUTHORITY, "the author");
+        assertRejected(
+                write.apply(ForgedRecord.row(Change.UPDATE, "CH_TASK_REQUEST", approval)), Rule.ROWS, "its requests");
     }
 
     @Test
@@ -503,7 +534,11 @@ class RecordValidatorTest {
 
         assertRejected(member.sign(deployment, LIAR), Rule.APPROVAL, "approve release own ");
         assertRejected(
-                member.sign(deployment.replace("\"deployed\"", "\"changed\""), LIAR),
+                member.sign(
+                        deployment
+                                .replace("\"deployed\"", "\"changed\"")
+                                .replace("\"(model|process)\":\"[^\"]*\",", ""),
+                        LIAR),
                 Rule.APPROVAL,
                 "approve release own ");
         assertRejected(member.sign(own.withRow(edit), LIAR), Rule.SHARED_CHANGE, "what a release has deployed");
@@ -619,12 +654,13 @@ class RecordValidatorTest {
     }
 
     @Test
-    void inventedMappingCannotOverwriteAnAnswer() {
+    void inventedMappingCannotOverwriteAnAnswer(@TempDir Path directory) {
+        ignoreRows(directory);
         String mapped =
                 "$0AAAAAAAAAAAAAAAAAAAAAA {\"facts\":{\"score\":9},\"mapping\":\"output\",\"type\":\"variable\"}\n";
 
         assertRejected(
-                signedByMarket(decision.replace(".*\"type\":\"variable\"}\n", mapped)),
+                signed(decision.replace(".*\"type\":\"variable\"}\n", mapped)),
                 Rule.EVENTS,
                 "no step sets the variables [score]");
     }

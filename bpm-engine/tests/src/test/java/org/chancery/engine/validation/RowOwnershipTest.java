@@ -1,7 +1,4 @@
 package org.chancery.engine.validation;
-import org.chancery.engine.api.account.IdentityBindingService;
-import org.chancery.engine.api.Actor;
-import org.chancery.engine.api.account.UserAccount;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
@@ -17,13 +14,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.RecordId;
+import org.chancery.engine.api.account.IdentityBindingService;
 import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.SharedEngine;
 import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.ValidatingMember;
 import org.chancery.engine.gate.ForgedRecord;
+import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImage.Change;
 import org.chancery.ledger.Leaf;
@@ -133,7 +134,10 @@ class RowOwnershipTest {
         assertRejected(Rule.AUTHORITY, "CH_ACCOUNT belongs to portal", account("p-mole", "public", 1));
         assertRejected(Rule.AUTHORITY, "CH_ACCOUNT belongs to portal", account("p-mole", null, 1));
 
-        assertRejected(Rule.AUTHORITY, "belongs to portal", account(member.scopeOf(LIAR).personId(UUID.randomUUID()), "", 1));
+        assertRejected(
+                Rule.AUTHORITY,
+                "belongs to portal",
+                account(member.scopeOf(LIAR).personId(UUID.randomUUID()), "", 1));
         assertThat(write(account("p-own", "psb", 1))).isEmpty();
         assertThat(write(passkey("p-own"))).isEmpty();
     }
@@ -171,7 +175,8 @@ class RowOwnershipTest {
 
     @Test
     void organisationVouchesOnlyForTheFilesThatItsOwnNodeHasRendered() {
-        Map<String, Object> file = new HashMap<>(Map.of("HASH_", "x", "CASE_", number, "NAME_", "licence.pdf", "ISSUED_ON_", 1));
+        Map<String, Object> file =
+                new HashMap<>(Map.of("HASH_", "x", "CASE_", number, "NAME_", "licence.pdf", "ISSUED_ON_", 1));
         file.putAll(Map.of("DEPARTMENT_", "amr", "CHECK_PATH_", "", "RECORD_", "x"));
 
         assertRejected(Rule.AUTHORITY, "belongs to portal", insert("CH_ISSUED_FILE", file));
@@ -182,12 +187,15 @@ class RowOwnershipTest {
     @Test
     void accountFromBeforeTheLedgerWasSharedBelongsToItsDepartment(@TempDir Path directory) {
         Actor administrator = TestActors.person("p-early", "amr", Actor.Role.ADMINISTRATOR);
-        engine.service(IdentityBindingService.class).recordProviderIdentity(administrator, UserAccount.Profile.unverified(Map.of("und", "Early")));
+        engine.service(IdentityBindingService.class)
+                .recordProviderIdentity(administrator, UserAccount.Profile.unverified(Map.of("und", "Early")));
         member.close();
         member = new ValidatingMember(engine.ledger, directory, MEMBERS);
         ForgedRecord planted = blank.withRow(passkey(administrator.personId()));
 
-        assertThat(member.validate(member.sign(planted, "portal"))).map(Violation::detail).contains("a row of CH_PASSKEY belongs to market");
+        assertThat(member.validate(member.sign(planted, "portal")))
+                .map(Violation::detail)
+                .contains("a row of CH_PASSKEY belongs to market");
         assertThat(member.validate(member.sign(planted, "market"))).isEmpty();
     }
 
@@ -273,6 +281,45 @@ class RowOwnershipTest {
     }
 
     @Test
+    void everyTableOfChanceryHasAnOwner() {
+        assertThat(InstalledSchema.INSTANCE.constraints().keySet())
+                .filteredOn(table -> table.startsWith("CH_") && !GatedSchema.isMarkerTable(table))
+                .isSubsetOf(InstalledSchema.INSTANCE.policies().byTable().keySet());
+    }
+
+    private static RowImage mapEntry(String map, String key, String value) {
+        return insert("CH_REGISTER", Map.of("REGISTER_", map, "KEY_", key, "VALUE_", value));
+    }
+
+    @Test
+    void organisationCannotLeaveRowsThatAnotherWouldActOn() {
+        assertRejected(
+                Rule.AUTHORITY,
+                "CH_APPEAL belongs to portal",
+                insert("CH_APPEAL", Map.of("APPEAL_", "own", "ORIGINAL_", number, "ATTEMPT_", 1)));
+        assertRejected(Rule.AUTHORITY, "belongs to market", mapEntry("case-openings", number, "9 0"));
+        assertRejected(Rule.AUTHORITY, "belongs to market", mapEntry("issued.title", "T-000001", number));
+        assertRejected(Rule.AUTHORITY, "belongs to portal", mapEntry("chancery.ratings-published", "licence", "x"));
+        assertRejected(Rule.AUTHORITY, "deviation", mapEntry("chancery.deviations-recorded", number + " 1 x", "x"));
+        assertRejected(Rule.AUTHORITY, "migration", mapEntry("chancery.approved-migrations", "licence x", "x"));
+    }
+
+    @Test
+    void portalCannotTurnACaseIntoAnAppeal(@TempDir Path temporary) {
+        ForgedRecord appeal = intercept(() -> engine.submit("second"));
+        Object own = appeal.opened().images("CH_CASE").findFirst().orElseThrow().key()[0];
+        member.close();
+        member = new ValidatingMember(
+                engine.ledger, temporary, Map.of("portal", Set.of("public"), "market", Set.of("amr")));
+
+        assertThat(member.validate(member.sign(
+                        appeal.withRow(insert("CH_APPEAL", Map.of("APPEAL_", own, "ORIGINAL_", number, "ATTEMPT_", 1))),
+                        "portal")))
+                .map(Violation::detail)
+                .contains("it has an appeal that nobody has lodged");
+    }
+
+    @Test
     void countersOnlyAdvanceByOne() {
         assertThat(write(insert("CH_COUNTER", Map.of("NAME_", "titles", "VALUE_", 1))))
                 .isEmpty();
@@ -284,7 +331,15 @@ class RowOwnershipTest {
 
     @Test
     void rowsThatWouldStopADatabaseAreRejected() {
-        Map<String, Object> note = Map.of("CAUSE_", "x", "BY_", member.scopeOf(LIAR).personId(UUID.randomUUID()), "AT_", 1, "CIPHERTEXT_", SECRET);
+        Map<String, Object> note = Map.of(
+                "CAUSE_",
+                "x",
+                "BY_",
+                member.scopeOf(LIAR).personId(UUID.randomUUID()),
+                "AT_",
+                1,
+                "CIPHERTEXT_",
+                SECRET);
         Map<String, Object> tooLong = new HashMap<>(note);
         tooLong.put("BY_", "p".repeat(65));
 
@@ -328,9 +383,21 @@ class RowOwnershipTest {
         assertRejected(
                 Rule.AUTHORITY,
                 "CH_APPLICATION_DRAFT belongs to portal",
-                insert("CH_APPLICATION_DRAFT", Map.of("KEY_ID_", FOUNDER.personId(), "PERSON_ID_", "p-own", "CIPHERTEXT_", SECRET, "EXPIRES_AT_", 1)));
-        Map<String, Object> erasure = new HashMap<>(Map.of("ID_", "x", "CASE_NUMBER_", "", "PERSON_ID_", FOUNDER.personId()));
-        erasure.putAll(Map.of("STATE_", "CONFIRMED", "REASON_", "COURT_ORDER", "REQUESTED_BY_", "a", "REQUESTED_AT_", 1));
+                insert(
+                        "CH_APPLICATION_DRAFT",
+                        Map.of(
+                                "KEY_ID_",
+                                FOUNDER.personId(),
+                                "PERSON_ID_",
+                                "p-own",
+                                "CIPHERTEXT_",
+                                SECRET,
+                                "EXPIRES_AT_",
+                                1)));
+        Map<String, Object> erasure =
+                new HashMap<>(Map.of("ID_", "x", "CASE_NUMBER_", "", "PERSON_ID_", FOUNDER.personId()));
+        erasure.putAll(
+                Map.of("STATE_", "CONFIRMED", "REASON_", "COURT_ORDER", "REQUESTED_BY_", "a", "REQUESTED_AT_", 1));
         Stream.of("OVERRIDDEN_HOLDS_", "DECIDED_BY_", "PURGED_", "PENDING_").forEach(column -> erasure.put(column, ""));
         assertRejected(Rule.SHARED_CHANGE, "CH_ERASURE belongs to no organisation", insert("CH_ERASURE", erasure));
         assertThat(member.isErasable(FOUNDER.personId())).isFalse();

@@ -1,7 +1,7 @@
 package org.chancery.ledger.raft.cluster;
-import java.security.cert.X509Certificate;
 
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +141,8 @@ public final class DefaultClusterMembership implements ClusterMembership {
                 new TreeMap<>(toSignedChange(change, proposed, confirmed).toFields());
         if (MembershipChangeApplier.revokesKey(change)) {
             try {
-                GroupKeyRing.WrappedGeneration groupKey = GroupKeyRing.newGeneration(certificatesOf(MembershipChangeApplier.apply(nodes.current(), change)));
+                GroupKeyRing.WrappedGeneration groupKey = GroupKeyRing.newGeneration(
+                        certificatesOf(MembershipChangeApplier.apply(nodes.current(), change)));
                 fields.put(REPEATABLE_KEYS, true);
                 fields.put(GENERATION, groupKey.generation());
                 fields.put(KEYS, groupKey.wrapped());
@@ -213,7 +214,7 @@ public final class DefaultClusterMembership implements ClusterMembership {
                     signed.get().change(),
                     MembershipChangeApplier.apply(list, signed.get().change()),
                     parseGroupKey(fields),
- fields.containsKey(REPEATABLE_KEYS));
+                    fields.containsKey(REPEATABLE_KEYS));
         } catch (MembershipChangeApplier.RejectedException e) {
             LOG.error(
                     "Ignoring an invalid membership change in the log: {}. Find out which node wrote it, and"
@@ -222,7 +223,11 @@ public final class DefaultClusterMembership implements ClusterMembership {
         }
     }
 
-    private void apply(MembershipChange change, ClusterFile next, Optional<GroupKeyRing.WrappedGeneration> groupKey, boolean repeatable)
+    private void apply(
+            MembershipChange change,
+            ClusterFile next,
+            Optional<GroupKeyRing.WrappedGeneration> groupKey,
+            boolean repeatable)
             throws MembershipChangeApplier.RejectedException {
         boolean stays = next.findNode(slot.id()).isPresent();
         if (MembershipChangeApplier.revokesKey(change)
@@ -262,7 +267,8 @@ public final class DefaultClusterMembership implements ClusterMembership {
         } catch (LedgerException.Unreadable e) {
             LOG.error(
                     "Cannot use the new group key {}. If all nodes say so, they keep the old key: renew a node to replace it",
-                    groupKey.generation(), e);
+                    groupKey.generation(),
+                    e);
         }
     }
 

@@ -1,5 +1,4 @@
 package org.chancery.ledger.raft.consensus;
-import org.chancery.ledger.raft.storage.DurableStateMachine;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -10,6 +9,7 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.RaftServerRpc;
+import org.chancery.ledger.raft.storage.DurableStateMachine;
 
 /**
  * Fails a vote request whose reply has an {@linkplain DurableStateMachine#isPlausible implausible} term. Raft would store
@@ -19,7 +19,9 @@ record VoteReplyFilter(GrpcServices transport) implements InvocationHandler {
 
     static GrpcServices wrap(GrpcServices transport) {
         return (GrpcServices) Proxy.newProxyInstance(
-                GrpcServices.class.getClassLoader(), new Class<?>[] {GrpcServices.class}, new VoteReplyFilter(transport));
+                GrpcServices.class.getClassLoader(),
+                new Class<?>[] {GrpcServices.class},
+                new VoteReplyFilter(transport));
     }
 
     /** Returns the transport that Ratis's log appender needs. */

@@ -238,7 +238,8 @@ public final class GroupKeyManager {
     }
 
     /** Activates a group key generation received through the log. */
-    public synchronized void installGroupKey(String voter, GroupKeyRing.WrappedGeneration generation, Map<String, X509Certificate> recipients) {
+    public synchronized void installGroupKey(
+            String voter, GroupKeyRing.WrappedGeneration generation, Map<String, X509Certificate> recipients) {
         groupKeys = groupKeys.install(member(voter), generation, recipients);
     }
 

@@ -105,7 +105,8 @@ public final class GroupKeyRing {
         members.forEach((id, certificate) -> wrapped.put(
                 id,
                 Base64.getEncoder()
-                        .encodeToString(MemberKey.wrapRepeatably(MemberKey.publicKey(certificate), info(name, id), secret))));
+                        .encodeToString(
+                                MemberKey.wrapRepeatably(MemberKey.publicKey(certificate), info(name, id), secret))));
         return new WrappedGeneration(name, wrapped);
     }
 

@@ -1,5 +1,4 @@
 package org.chancery.ledger.raft.membership;
-import java.nio.ByteBuffer;
 
 import static org.chancery.ledger.log.FileSigningKey.passwordFile;
 
@@ -7,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -64,12 +64,14 @@ public final class MemberKey {
     private final PrivateKey secret;
     private final KeyStore store;
     private final char[] password;
+    private final String rosterKey;
 
     private MemberKey(AsymmetricCipherKeyPair pair, PrivateKey secret, KeyStore store, char[] password) {
         this.pair = pair;
         this.secret = secret;
         this.store = store;
         this.password = password;
+        rosterKey = rosterKey(certificate());
     }
 
     /** Reads the key, or creates it. */
@@ -124,8 +126,13 @@ public final class MemberKey {
      * can therefore check what another member has received.
      */
     public static byte[] wrapRepeatably(byte[] publicKey, byte[] info, byte[] secret) {
-        byte[] seed = ByteBuffer.allocate(secret.length + publicKey.length + info.length).put(secret).put(publicKey).put(info).array();
-        return seal(hpke().setupBaseS(hpke().deserializePublicKey(publicKey), info, hpke().deriveKeyPair(seed)), secret);
+        byte[] seed = ByteBuffer.allocate(secret.length + publicKey.length + info.length)
+                .put(secret)
+                .put(publicKey)
+                .put(info)
+                .array();
+        return seal(
+                hpke().setupBaseS(hpke().deserializePublicKey(publicKey), info, hpke().deriveKeyPair(seed)), secret);
     }
 
     private static byte[] seal(HPKEContextWithEncapsulation context, byte[] secret) {
@@ -176,7 +183,7 @@ public final class MemberKey {
 
     /** Signs as the node of an organisation. */
     public MemberSignature sign(String node, MemberSignature.Claims claims) {
-        return MemberSignature.create(node, claims, text -> Es256.sign(pair.getPrivate(), text));
+        return MemberSignature.create(node, claims, text -> Es256.sign(pair.getPrivate(), rosterKey, text));
     }
 
     /** Returns a member's public key as a {@link MemberRoster} lists it. */

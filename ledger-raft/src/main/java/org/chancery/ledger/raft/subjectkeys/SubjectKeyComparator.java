@@ -1,8 +1,9 @@
 package org.chancery.ledger.raft.subjectkeys;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.chancery.ledger.raft.transport.LeafTransfer;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.chancery.ledger.raft.transport.LeafTransfer;
 
 /**
  * Compares this voter's subject keys with one peer's, a slice at a time. A lying leader can give two voters different keys
@@ -25,6 +26,7 @@ public final class SubjectKeyComparator {
 
     /** The applied index at which the current pass over the table began, and at which the last complete one did. */
     private long passBegun;
+
     private long passCompleted = -1;
 
     public SubjectKeyComparator(SubjectKeyTable table, LeafTransfer.Source source, String peer) {
@@ -38,11 +40,17 @@ public final class SubjectKeyComparator {
     }
 
     static ByteString handle(ByteString request, SubjectKeyTable table) {
-        return encode(table.slice(request.substring(PADDING.size()).asReadOnlyByteBuffer().asCharBuffer().toString(), SLICE_SUBJECTS));
+        return encode(table.slice(
+                request.substring(PADDING.size())
+                        .asReadOnlyByteBuffer()
+                        .asCharBuffer()
+                        .toString(),
+                SLICE_SUBJECTS));
     }
 
     private static ByteString encode(SubjectKeyTable.Slice slice) {
-        return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(slice.applied()).flip())
+        return ByteString.copyFrom(
+                        ByteBuffer.allocate(Long.BYTES).putLong(slice.applied()).flip())
                 .concat(ByteString.copyFrom(slice.digest().bytes()));
     }
 

@@ -210,7 +210,8 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
     @Override
     public CompletableFuture<Message> query(Message request) {
         if (SubjectKeyComparator.isRequest(request.getContent())) {
-            return CompletableFuture.completedFuture(Message.valueOf(SubjectKeyComparator.handle(request.getContent(), table)));
+            return CompletableFuture.completedFuture(
+                    Message.valueOf(SubjectKeyComparator.handle(request.getContent(), table)));
         }
         ByteBuffer payload = request.getContent().asReadOnlyByteBuffer();
         return CompletableFuture.completedFuture(

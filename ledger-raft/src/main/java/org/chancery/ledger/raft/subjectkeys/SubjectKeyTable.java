@@ -1,8 +1,4 @@
 package org.chancery.ledger.raft.subjectkeys;
-import java.util.Objects;
-import org.chancery.ledger.Sha256;
-import org.chancery.ledger.Hash;
-import java.util.stream.Collectors;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -23,16 +19,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.raft.storage.DataFiles;
 
 /**

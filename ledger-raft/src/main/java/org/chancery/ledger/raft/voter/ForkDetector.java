@@ -1,15 +1,13 @@
 package org.chancery.ledger.raft.voter;
-import org.chancery.ledger.raft.subjectkeys.SubjectKeyComparator;
-import java.util.Map;
-import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.UUID;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -20,6 +18,8 @@ import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.raft.consensus.RaftVoter;
 import org.chancery.ledger.raft.consortium.ConsortiumFilter;
+import org.chancery.ledger.raft.subjectkeys.SubjectKeyComparator;
+import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
 import org.chancery.ledger.raft.transport.LeafTransfer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +46,7 @@ final class ForkDetector {
 
     /** @param stop stops the voter for this reason */
     ForkDetector(RaftVoter voter, SubjectKeyTable keys, ConsortiumFilter consortium, Consumer<LedgerException> stop) {
- this.keys = keys;
+        this.keys = keys;
         this.voter = voter;
         this.consortium = consortium;
         this.stop = stop;
@@ -78,7 +78,7 @@ final class ForkDetector {
                     + " differ from its own. Nothing that has a receipt is lost. Recover together with the other"
                     + " organisations (docs/how-to/share-a-ledger.md)";
             LOG.error(reason);
- consortium.confirmFork(reason);
+            consortium.confirmFork(reason);
             stop.accept(new LedgerException.Unavailable(reason));
         }
     }
@@ -88,7 +88,8 @@ final class ForkDetector {
             return !keyComparators
                     .computeIfAbsent(
                             peer,
-                            _ -> new SubjectKeyComparator(keys, voter.peersOf(voter.membership().subjectKeyGroup()), peer))
+                            _ -> new SubjectKeyComparator(
+                                    keys, voter.peersOf(voter.membership().subjectKeyGroup()), peer))
                     .compareNext();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

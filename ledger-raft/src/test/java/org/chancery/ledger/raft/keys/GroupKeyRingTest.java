@@ -1,8 +1,4 @@
 package org.chancery.ledger.raft.keys;
-import java.security.cert.X509Certificate;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.HashMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,9 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.raft.membership.MemberKey;
@@ -42,10 +42,15 @@ class GroupKeyRingTest {
         List<GroupKeyRing.Member> members = members("a", "b", "c");
         GroupKeyRing ring = GroupKeyRing.distribute(members, false);
         Map<String, X509Certificate> certificates = members.stream()
-                .collect(Collectors.toMap(GroupKeyRing.Member::id, member -> member.key().certificate()));
+                .collect(Collectors.toMap(
+                        GroupKeyRing.Member::id, member -> member.key().certificate()));
         GroupKeyRing.WrappedGeneration honest = GroupKeyRing.newGeneration(certificates);
         Map<String, String> wrapped = new HashMap<>(honest.wrapped());
-        wrapped.put("b", GroupKeyRing.wrapForAll(honest.generation(), new byte[32], certificates).wrapped().get("b"));
+        wrapped.put(
+                "b",
+                GroupKeyRing.wrapForAll(honest.generation(), new byte[32], certificates)
+                        .wrapped()
+                        .get("b"));
         GroupKeyRing.WrappedGeneration split = new GroupKeyRing.WrappedGeneration(honest.generation(), wrapped);
 
         for (GroupKeyRing.Member member : members) {

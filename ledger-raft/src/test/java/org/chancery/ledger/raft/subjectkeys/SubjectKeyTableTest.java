@@ -1,14 +1,10 @@
 package org.chancery.ledger.raft.subjectkeys;
-import java.util.SortedMap;
-import org.chancery.ledger.Sha256;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.nio.ByteBuffer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -16,10 +12,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,13 +70,20 @@ class SubjectKeyTableTest {
         assertThat(comparator.compareNext()).as("the peer is only behind").isFalse();
         peer.apply(new SubjectKeyChange.Create(new TreeMap<>(Map.of("p-9", Sha256.of("b")))), TermIndex.valueOf(3, 8));
 
-        assertThat(List.of(comparator.compareNext(), comparator.compareNext(), comparator.compareNext(), comparator.compareNext()))
+        assertThat(List.of(
+                        comparator.compareNext(),
+                        comparator.compareNext(),
+                        comparator.compareNext(),
+                        comparator.compareNext()))
                 .containsExactly(false, false, true, true);
     }
 
     @Test
     void subjectThatCouldNotBeSavedIsRefused() {
-        ByteBuffer change = ByteBuffer.allocate(40_004).put(SubjectKeyChange.VERSION).put((byte) 'e').putShort((short) 40_000);
+        ByteBuffer change = ByteBuffer.allocate(40_004)
+                .put(SubjectKeyChange.VERSION)
+                .put((byte) 'e')
+                .putShort((short) 40_000);
 
         assertThatThrownBy(() -> SubjectKeyChange.decode(ByteString.copyFrom(change.array())))
                 .hasMessageContaining("40000 characters");

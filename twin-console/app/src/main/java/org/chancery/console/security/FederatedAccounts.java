@@ -1,5 +1,4 @@
 package org.chancery.console.security;
-import java.util.function.Function;
 
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;

@@ -1,13 +1,10 @@
 package org.chancery.console.security;
-import org.chancery.engine.api.account.UserAccount;
-import tools.jackson.core.JacksonException;
-import org.chancery.ledger.MemberScope;
-import java.util.UUID;
 
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.PasskeySigner;
 import org.chancery.console.account.ReplicatedAccountStore;
@@ -21,10 +18,12 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.web.FeatureApi;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.LoginService;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
+import org.chancery.ledger.MemberScope;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
@@ -32,6 +31,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 import org.springframework.security.crypto.password.PasswordEncoder;
+import tools.jackson.core.JacksonException;
 
 /** Beans shared by all login methods. */
 @Configuration(proxyBeanMethods = false)
@@ -67,7 +67,8 @@ class LoginConfiguration {
     /** On a shared ledger, another organisation may have stored anything. */
     private static Optional<UserAccount> parseFederated(String person, String json) {
         try {
-            return Optional.of(FederatedAccounts.fromJson(json)).filter(account -> account.actor().personId().equals(person));
+            return Optional.of(FederatedAccounts.fromJson(json))
+                    .filter(account -> account.actor().personId().equals(person));
         } catch (JacksonException | NullPointerException unreadable) {
             return Optional.empty();
         }
@@ -98,7 +99,9 @@ class LoginConfiguration {
         return new LoginTicketService(
                 new LoginTicketCipher(engine.ledger()),
                 accounts,
-                new FederatedAccounts(settings.provider(), id -> toPersonId(id, engine.ledger().memberScope(), accounts)),
+                new FederatedAccounts(
+                        settings.provider(),
+                        id -> toPersonId(id, engine.ledger().memberScope(), accounts)),
                 new LoginStatusTracker(
                         peers, ticket -> hasStarted(logins, ticket), ticket -> hasEnded(logins, ticket), clock, idle),
                 clock,
@@ -109,9 +112,11 @@ class LoginConfiguration {
     /** A user who had signed in before the ledger was shared keeps their id. */
     private static String toPersonId(UUID hash, MemberScope scope, AccountStore accounts) {
         String earlier = MemberScope.ALL.personId(hash);
-        return scope.isPortal() || accounts.findLocal(earlier)
-                        .filter(account -> scope.ownsDepartment(account.access().organisation()))
-                        .isPresent()
+        return scope.isPortal()
+                        || accounts.findLocal(earlier)
+                                .filter(account ->
+                                        scope.ownsDepartment(account.access().organisation()))
+                                .isPresent()
                 ? earlier
                 : scope.personId(hash);
     }

@@ -1,5 +1,4 @@
 package org.chancery.console.security;
-import org.chancery.engine.api.Actor;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
@@ -10,6 +9,7 @@ import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.PasskeySigner;
 import org.chancery.console.security.LoginSessionRegistry.ActiveLogin;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.LoginService;
 import org.chancery.engine.api.account.LoginService.Outcome;
@@ -218,7 +218,9 @@ public final class PasskeyService implements PasskeySigner {
     /** Returns whether the passkey is still valid for the account. */
     boolean isValid(Passkey passkey, UserAccount account) {
         // Anyone knows the stamp of an account without a password, such as one that waits for its invitation.
-        return (account.access().organisation().equals(Actor.PUBLIC) && account.access().isCitizen() || !account.passwordHash().isEmpty())
+        return (account.access().organisation().equals(Actor.PUBLIC)
+                                && account.access().isCitizen()
+                        || !account.passwordHash().isEmpty())
                 && tickets.matchesStamp(account, parseCredential(passkey).basis());
     }
 

@@ -1,5 +1,4 @@
 package org.chancery.console.security;
-import org.chancery.ledger.MemberScope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +13,7 @@ import org.chancery.console.security.LoginProperties.Grant;
 import org.chancery.console.security.LoginProperties.Provider;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.ledger.MemberScope;
 import org.junit.jupiter.api.Test;
 
 /** Tests the mapping of identity provider claims to accounts. */
@@ -33,7 +33,8 @@ class FederatedAccountsTest {
 
     private static FederatedAccounts forIssuer(String issuer, Grant... grants) {
         return new FederatedAccounts(
-                new Provider(issuer, "chancery", Path.of(""), "", false, "citizen_id", "", List.of(grants)), MemberScope.ALL::personId);
+                new Provider(issuer, "chancery", Path.of(""), "", false, "citizen_id", "", List.of(grants)),
+                MemberScope.ALL::personId);
     }
 
     private static Map<String, Object> clerkOf(String... groups) {

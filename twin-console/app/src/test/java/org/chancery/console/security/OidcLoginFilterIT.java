@@ -1,5 +1,4 @@
 package org.chancery.console.security;
-import org.chancery.ledger.MemberScope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +26,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.console.security.FederatedIdentityResolver.LinkRequest;
 import org.chancery.engine.api.Actor.Role;
+import org.chancery.ledger.MemberScope;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;

@@ -1,11 +1,11 @@
 package org.chancery.engine.spi.conformance;
-import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a module's rules on a witness. It sees every readable record once, in order, on one thread. A finding that names
@@ -113,6 +113,8 @@ public interface ModuleChecker {
      * the organisation that signs a record, and another to the checker.
      */
     static String textOf(@Nullable Object member) {
-        return member instanceof String || member instanceof Number || member instanceof Boolean ? member.toString() : "";
+        return member instanceof String || member instanceof Number || member instanceof Boolean
+                ? member.toString()
+                : "";
     }
 }

@@ -1,12 +1,12 @@
 package org.chancery.engine.spi.conformance;
-import org.chancery.engine.spi.record.ParsedTransition;
-import java.util.function.BiPredicate;
-import java.util.List;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.spi.record.ParsedTransition;
 
 /**
  * A module with tables that several organisations write. Each member of a shared ledger runs its rule on every record,

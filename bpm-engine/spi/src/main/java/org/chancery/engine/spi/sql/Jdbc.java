@@ -1,6 +1,4 @@
 package org.chancery.engine.spi.sql;
-import org.chancery.ledger.LedgerException;
-import org.chancery.engine.spi.cases.EngineRuntime;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.cases.EngineRuntime;
+import org.chancery.ledger.LedgerException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,15 +1,14 @@
 package org.chancery.features.access.engine;
-import org.chancery.engine.spi.conformance.RecordedRows;
-import org.chancery.engine.spi.conformance.RowChange;
-import org.chancery.engine.spi.conformance.RowRuleExtension;
-import org.chancery.ledger.Violation;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
 
 import java.sql.Connection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
 import org.chancery.engine.spi.module.AccessLogTable;
@@ -23,9 +22,11 @@ import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.LogErasureService;
 import org.chancery.features.access.TrackerService;
 import org.chancery.features.access.VaultService;
+import org.chancery.ledger.Violation;
 
 /** Connects access policies, logs, consents and vaults to the engine. */
-public final class AccessModule implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension, RowRuleExtension {
+public final class AccessModule
+        implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension, RowRuleExtension {
 
     @Override
     public String id() {
@@ -104,12 +105,16 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
             InvalidRecordException.require(
                     !entry.isInsert()
                             || number == 1
-                            || record.find("CH_ACCESS_ENTRY", entry.row().text("LOG_"), number - 1).after().filter(_ -> number > 1).isPresent(),
+                            || record.find("CH_ACCESS_ENTRY", entry.row().text("LOG_"), number - 1)
+                                    .after()
+                                    .filter(_ -> number > 1)
+                                    .isPresent(),
                     Violation.Rule.ROWS,
                     "it skips a number of an access log");
         }
         for (RowChange change : record.changes("CH_ACCESS_POLICY")) {
-            AccessPolicy policy = AccessPolicy.parse(change.row().text("FILE_"), change.row().text("DMN_"));
+            AccessPolicy policy =
+                    AccessPolicy.parse(change.row().text("FILE_"), change.row().text("DMN_"));
             InvalidRecordException.require(
                     change.row().text("TARGET_").equals(AccessPolicy.target(policy.register(), policy.service())),
                     Violation.Rule.ROWS,

@@ -1,9 +1,4 @@
 package org.chancery.features.attestations.engine;
-import org.chancery.engine.spi.conformance.InvalidRecordException;
-import org.chancery.ledger.Violation;
-import org.chancery.engine.spi.conformance.RowChange;
-import org.chancery.engine.spi.conformance.RecordedRows;
-import org.chancery.engine.spi.conformance.RowRuleExtension;
 
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -17,6 +12,10 @@ import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.cases.CaseTable;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
@@ -40,10 +39,12 @@ import org.chancery.features.attestations.conformance.AttestationConformance;
 import org.chancery.features.attestations.pki.SealStore;
 import org.chancery.features.attestations.token.Jwt;
 import org.chancery.features.attestations.token.TrustedIssuer;
+import org.chancery.ledger.Violation;
 
 /** Connects credentials, signatures and endorsements to the engine. */
 public final class AttestationsModule
-        implements ServiceExtension, RowRuleExtension,
+        implements ServiceExtension,
+                RowRuleExtension,
                 DeploymentExtension,
                 TemplateExtension,
                 CaseExtension,
@@ -199,11 +200,17 @@ public final class AttestationsModule
     public void checkRows(RecordedRows record) throws InvalidRecordException {
         for (RowChange signature : record.changes("CH_SIGNATURE")) {
             InvalidRecordException.require(
-                    !signature.isDelete() && record.events().stream()
-                            .filter(event -> record.caseNumber(event).equals(signature.row().text("CASE_")))
-                            .anyMatch(event -> event.type().equals("document-sealed") && signature.isInsert()
-                                    || event.type().equals("document-signed") && event.text("signer").equals(signature.row().text("SIGNER_"))),
-Violation.Rule.ROWS,
+                    !signature.isDelete()
+                            && record.events().stream()
+                                    .filter(event -> record.caseNumber(event)
+                                            .equals(signature.row().text("CASE_")))
+                                    .anyMatch(event -> event.type().equals("document-sealed") && signature.isInsert()
+                                            || event.type().equals("document-signed")
+                                                    && event.text("signer")
+                                                            .equals(signature
+                                                                    .row()
+                                                                    .text("SIGNER_"))),
+                    Violation.Rule.ROWS,
                     "no event states its signature");
         }
     }

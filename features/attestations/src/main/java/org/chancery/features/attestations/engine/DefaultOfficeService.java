@@ -1,9 +1,8 @@
 package org.chancery.features.attestations.engine;
-import java.util.Optional;
-import org.chancery.ledger.Ledger;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.features.attestations.OfficeService;
@@ -12,6 +11,7 @@ import org.chancery.features.attestations.pki.SealStore;
 import org.chancery.features.attestations.pki.TimeStampAuthority;
 import org.chancery.features.attestations.token.BbsSigner;
 import org.chancery.features.attestations.token.EncryptedTokens;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -29,7 +29,7 @@ final class DefaultOfficeService implements OfficeService {
     private volatile boolean hasOwnSecret;
 
     DefaultOfficeService(SubjectKeyStore keys, Ledger ledger, Clock clock) {
- this.ledger = ledger;
+        this.ledger = ledger;
         this.keys = keys;
         this.clock = clock;
     }
@@ -46,7 +46,11 @@ final class DefaultOfficeService implements OfficeService {
             throw new EngineException.NotCurrent(null);
         }
         Office known = office;
-        return known != null && known.url().equals(settings.url().get()) && hasOwnSecret == ledger.memberScope().isShared() ? known : create();
+        return known != null
+                        && known.url().equals(settings.url().get())
+                        && hasOwnSecret == ledger.memberScope().isShared()
+                ? known
+                : create();
     }
 
     private synchronized Office create() {

@@ -1,12 +1,11 @@
 package org.chancery.features.attestations.engine;
-import org.chancery.engine.spi.record.ParsedTransition;
-import java.util.Base64;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.engine.PreparedDocumentRepository.Document;
 import org.chancery.features.attestations.engine.PreparedDocumentRepository.Signed;

@@ -1,12 +1,12 @@
 package org.chancery.features.attestations.pki;
-import java.util.HexFormat;
-import java.nio.charset.StandardCharsets;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.SignatureException;
+import java.util.HexFormat;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.chancery.engine.api.json.JsonCodec;
@@ -36,7 +36,8 @@ public record PasskeySignature(byte[] publicKey, byte[] authenticatorData, byte[
 
     /** Returns whether it claims to sign the document with this SHA-256. It verifies nothing. */
     public boolean isFor(byte[] hash) {
-        return new String(clientData, StandardCharsets.UTF_8).contains('"' + challengeOfHash(HexFormat.of().formatHex(hash)) + '"');
+        return new String(clientData, StandardCharsets.UTF_8)
+                .contains('"' + challengeOfHash(HexFormat.of().formatHex(hash)) + '"');
     }
 
     /** Returns the SHA-256 of a public key, in base64url. */

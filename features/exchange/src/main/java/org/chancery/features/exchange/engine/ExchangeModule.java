@@ -146,6 +146,33 @@ public final class ExchangeModule
                 record.requireApproved("endpoint " + endpoint.name() + " " + endpoint.fingerprint());
             }
         }
+        for (RowChange total : record.changes("CH_FEED_TOTAL")) {
+            require(
+                    total.isInsert() && ownsOffer(record, total.row().text("FEED_")),
+                    Rule.AUTHORITY,
+                    "it adds to another organisation's feed");
+        }
+        for (RowChange exchange : record.changes("CH_EXCHANGE")) {
+            RowChange.Row row = exchange.row();
+            if (row.text("STATE_").equals("WAITING")) {
+                require(
+                        record
+                                .find(
+                                        "ACT_RU_EXECUTION",
+                                        JsonCodec.parse(row.text("DETAILS_"))
+                                                .path("step")
+                                                .asString(""))
+                                .after()
+                                .stream()
+                                .map(step -> record.find("ACT_RU_EXECUTION", step.text("PROC_INST_ID_"))
+                                        .row())
+                                .map(process -> record.find("CH_CASE_SALT", process.text("ROOT_PROC_INST_ID_"))
+                                        .row())
+                                .allMatch(salt -> salt.text("NUMBER_").equals(row.text("CASE_"))),
+                        Rule.ROWS,
+                        "its call is for a step of another case");
+            }
+        }
         for (RowChange policy : record.changes("CH_PEER_POLICY")) {
             RowChange.Row endpoint =
                     record.find("CH_ENDPOINT", policy.row().text("NAME_")).row();
@@ -157,5 +184,17 @@ public final class ExchangeModule
                     Rule.ROWS,
                     "its peer has another policy");
         }
+    }
+
+    /** An offer belongs to the owner of the service whose pack declares it. */
+    private static boolean ownsOffer(RecordedRows record, String offer) {
+        return record.executor().shared().orElseThrow().members().stream()
+                .flatMap(member -> member.services().stream())
+                .filter(service -> record.find("CH_EXCHANGE_DECLARATION", offer + Offer.SUFFIX, service)
+                        .after()
+                        .isPresent())
+                .findFirst()
+                .map(record.executor()::ownsService)
+                .orElse(record.executor().isPortal());
     }
 }

@@ -95,7 +95,7 @@ record MonitorRepository(Connection connection) {
                 row -> new Queued(
                         row.getString("ID_"),
                         row.getString("BOOK_"),
-                        List.of(row.getString("TRANSFERS_").split(" "))),
+                        List.of(row.getString("TRANSFERS_").split(" ", -1))),
                 MAX_ROWS);
     }
 

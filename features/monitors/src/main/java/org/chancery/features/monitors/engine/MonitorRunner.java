@@ -24,7 +24,6 @@ import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.module.ModuleContext;
-import org.chancery.features.accounts.BookService.Transfer;
 import org.chancery.features.accounts.engine.BookRepository;
 import org.chancery.features.accounts.engine.TransferRepository;
 import org.chancery.features.alerts.AlertService.Breach;
@@ -127,17 +126,17 @@ final class MonitorRunner implements AutoCloseable {
                             .filter(monitor -> monitor.followedBook().equals(book))
                             .map(monitor -> new MonitorEvaluator(context, connection, monitor))
                             .toList());
-            TransferRepository journal = new TransferRepository(
-                    connection,
-                    new BookRepository(connection)
-                            .find(row.book())
-                            .orElseThrow()
-                            .book());
+            Optional<TransferRepository> journal = new BookRepository(connection)
+                    .find(row.book())
+                    .map(found -> new TransferRepository(connection, found.book()));
             List<MonitorEvaluator.Match> matches = new ArrayList<>();
             int count = 0;
             while (count < row.transfers().size() && matched + matches.size() < MAX_MATCHES) {
-                Transfer transfer = journal.find(row.transfers().get(count++)).orElseThrow();
-                evaluators.forEach(evaluator -> matches.addAll(evaluator.evaluate(transfer)));
+                String id = row.transfers().get(count++);
+                // On a shared ledger, any organisation can queue a transfer that does not exist.
+                journal.flatMap(found -> found.find(id))
+                        .ifPresent(transfer ->
+                                evaluators.forEach(evaluator -> matches.addAll(evaluator.evaluate(transfer))));
             }
             portions.add(new Portion(row, count, matches));
             transfers += count;
