@@ -1,4 +1,5 @@
 package org.chancery.perf.cluster;
+import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -80,7 +81,10 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
 
     private static Side startCluster(Path directory, BenchResources resources) throws Exception {
         BenchSystemLauncher launcher =
-                new BenchSystemLauncher(Files.createDirectory(directory), resources, ChildJvms.NODE_OPTIONS);
+                new BenchSystemLauncher(
+                Files.createDirectory(directory),
+                resources,
+                Stream.concat(ChildJvms.NODE_OPTIONS.stream(), Stream.of("-Xmx1g")).toList()); // eight nodes share one machine
         MultiProcessCluster cluster =
                 resources.open(() -> MultiProcessCluster.launch(directory, MEMBERS, launcher::comparedCommand));
         BenchTarget target = new BenchTarget(directory.getFileName().toString(), cluster.sockets(), cluster.pids());

@@ -1,4 +1,5 @@
 package org.chancery.engine.message;
+import java.util.List;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,20 +52,13 @@ class ForeignMessageVerifierTest {
                     rows -> new ForeignMessageVerifier(from, rows, message).matchesModel(Map.of("citizen", citizen)));
             Map<String, Object> otherArea = Map.of(CaseMessage.SENDER, sender, "area", "11");
 
-            assertThat(matches)
-                    .accepts(sent, "Wei")
-                    .rejects(sent, "Thief")
-                    .rejects(
-                            new CaseMessage(sent.id(), "source", sent.leaf(), sent.position(), "", otherArea, true),
-                            "Wei")
-                    .rejects(
-                            new CaseMessage(
-                                    sent.id(), "licence", sent.leaf(), sent.position(), "", sent.fields(), true),
-                            "Wei")
-                    .rejects(
-                            new CaseMessage(
-                                    sent.id(), "source", sent.leaf(), sent.position() - 1, "", sent.fields(), true),
-                            "Wei");
+            assertThat(matches.test(sent, "Wei")).isTrue();
+            assertThat(matches.test(sent, "Thief")).isFalse();
+            assertThat(List.of(
+                    new CaseMessage(sent.id(), "source", sent.leaf(), sent.position(), "", otherArea, true),
+                    new CaseMessage(sent.id(), "licence", sent.leaf(), sent.position(), "", sent.fields(), true),
+                    new CaseMessage(sent.id(), "source", sent.leaf(), sent.position() - 1, "", sent.fields(), true)))
+                    .noneMatch(lie -> matches.test(lie, "Wei"));
         }
     }
 }
