@@ -1,5 +1,4 @@
 package org.chancery.perf.cluster;
-import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.validation.RecordValidator;
 import org.chancery.ledger.raft.consortium.RosterFile;
@@ -80,11 +80,11 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
     }
 
     private static Side startCluster(Path directory, BenchResources resources) throws Exception {
-        BenchSystemLauncher launcher =
-                new BenchSystemLauncher(
+        BenchSystemLauncher launcher = new BenchSystemLauncher(
                 Files.createDirectory(directory),
                 resources,
-                Stream.concat(ChildJvms.NODE_OPTIONS.stream(), Stream.of("-Xmx1g")).toList()); // eight nodes share one machine
+                Stream.concat(ChildJvms.NODE_OPTIONS.stream(), Stream.of("-Xmx1g"))
+                        .toList()); // eight nodes share one machine
         MultiProcessCluster cluster =
                 resources.open(() -> MultiProcessCluster.launch(directory, MEMBERS, launcher::comparedCommand));
         BenchTarget target = new BenchTarget(directory.getFileName().toString(), cluster.sockets(), cluster.pids());

@@ -18,7 +18,6 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.account.AssuranceRequirement;
 import org.chancery.engine.api.cases.CaseService.Status;
-import org.chancery.engine.api.erasure.ErasureService.State;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.model.ModelRevisionRef;
 import org.chancery.engine.deployment.DefaultModelService;
@@ -335,8 +334,8 @@ public final class CaseStarter {
      * review. Also locks pending requests so they cannot be confirmed until this transaction ends.
      */
     private static void requireNoConfirmedErasure(Connection connection, String applicant) {
-        if (new ErasureRepository(connection)
-                .lockOpen(applicant).stream().anyMatch(erasure -> erasure.state() == State.CONFIRMED)) {
+        ErasureRepository erasures = new ErasureRepository(connection);
+        if (erasures.lockOpen(applicant).stream().anyMatch(erasures::isBinding)) {
             throw new NotPermitted("person.erasing", Map.of());
         }
     }

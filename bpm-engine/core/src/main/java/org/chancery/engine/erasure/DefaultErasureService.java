@@ -245,7 +245,7 @@ public final class DefaultErasureService implements ErasureService {
                         erasures.lockOpen(held.applicant()).stream(),
                         erasures.findUnfinished().stream()
                                 .filter(erasure -> erasure.caseNumber().equals(held.number())))
-                .anyMatch(erasure -> erasure.state() == State.CONFIRMED)) {
+                .anyMatch(erasures::isBinding)) {
             throw new NotPermitted("erasure.hold-too-late", Map.of());
         }
     }

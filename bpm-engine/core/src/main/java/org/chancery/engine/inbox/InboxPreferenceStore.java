@@ -184,11 +184,11 @@ final class InboxPreferenceStore {
     private Optional<Content> decrypt(StoredFilter stored) {
         return keys.find(stored.owner())
                 .flatMap(key -> PersonalFieldCipher.decrypt(key, stored.id(), FIELD_NAME, stored.ciphertext()))
-                .map(text -> {
+                .flatMap(text -> {
                     try {
-                        return JSON.readValue(text, Content.class);
-                    } catch (JacksonException e) { // not chained, because its message quotes the text
-                        throw new IllegalStateException("the filter " + stored.id() + " is not valid JSON");
+                        return Optional.ofNullable(JSON.readValue(text, Content.class));
+                    } catch (JacksonException e) { // on a shared ledger, any organisation can share a filter
+                        return Optional.empty();
                     }
                 });
     }

@@ -27,6 +27,8 @@ import org.chancery.engine.notification.ContactRepository.AddressCase;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -211,7 +213,13 @@ public record DefaultNotificationService(
     private <T> T withApplicantLock(Actor actor, BiFunction<Connection, AddressCase, T> work) {
         AddressCase oldestCase = transactions
                 .run(connection -> findOldestCase(connection, actor))
-                .orElseThrow(() -> new NotPermitted("notification.no-case", Map.of()));
+                .orElseThrow(() -> new NotPermitted(
+                        transactions.run(connection -> EngineTransaction.of(connection)
+                                        .memberScope()
+                                        .isShared())
+                                ? "notification.no-own-case"
+                                : "notification.no-case",
+                        Map.of()));
         new CaseKeyProvider(keys).getOrCreate(List.of(actor.personId()));
         return runAs(actor, connection -> {
             new NotificationRepository(connection).lockCase(oldestCase.file().number());
@@ -225,6 +233,7 @@ public record DefaultNotificationService(
         List<CaseEntity> own = cases.findByApplicant(actor.personId());
         return (own.isEmpty() ? cases.findByParty(actor.personId()) : own)
                 .stream()
+                        .filter(file -> OwnedRows.ownsCase(connection, file.number()))
                         .min(Comparator.comparing(CaseEntity::startedAt).thenComparing(CaseEntity::number))
                         .map(file -> new AddressCase(file, actor.personId()));
     }

@@ -19,6 +19,7 @@ import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.ledger.MemberScope;
 
 /**
  * Accesses {@code CH_ERASURE} and {@code CH_ERASURE_KEY}. Every write uses the primary key, so its row image can be
@@ -114,6 +115,19 @@ public record ErasureRepository(Connection connection) {
         return findWhere(UNFINISHED).stream()
                 .filter(erasure -> OwnedRows.ownsCase(connection, erasure.caseNumber()))
                 .toList();
+    }
+
+    /** Returns whether it is confirmed, either by this organisation or at the person's own request. Others can only claim so. */
+    public boolean isBinding(Erasure erasure) {
+        MemberScope scope = EngineTransaction.of(connection).memberScope();
+        return erasure.state() == State.CONFIRMED
+                && (!scope.isShared()
+                        || erasure.requestedBy().equals(erasure.person())
+                        || new CaseRepository(connection)
+                                .findByNumber(erasure.caseNumber()).stream()
+                                        .anyMatch(file -> scope.ownsService(file.service())
+                                                && !scope.wasHandedOver(
+                                                        roster -> roster.ownerOfService(file.service()))));
     }
 
     /** Returns the erasures that applicants have requested themselves, and that another organisation has confirmed. */

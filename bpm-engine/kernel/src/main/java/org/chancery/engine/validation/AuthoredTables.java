@@ -10,10 +10,10 @@ public final class AuthoredTables {
 
     private AuthoredTables() {}
 
-    /** Returns the prefixes of the commands for which an author's organisation signs a change; empty for any command. */
+    /** Returns the prefixes of the commands for which an author's organisation signs a change; empty if there are none. */
     public static List<String> findCommands(String table) {
         return POLICIES.byTable().getOrDefault(table, List.of()).stream()
-                .flatMap(policy -> policy.authors().stream())
+                .flatMap(policy -> policy.limits("author").stream())
                 .flatMap(author -> Stream.of(author.table().split(",")))
                 .filter(command -> !command.isEmpty())
                 .toList();

@@ -16,12 +16,14 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.conformance.CommitConformance;
 import org.chancery.engine.conformance.ModelElement;
 import org.chancery.engine.gate.OpenedRecord;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.conformance.InvalidRecordException;
 import org.chancery.engine.spi.conformance.RowChange;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Violation.Rule;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the rows of one case with the record's events, which the checker compares with the model. This limits the
@@ -87,6 +89,11 @@ final class CaseRowRules {
             throws InvalidRecordException {
         Set<String> numbers = new TreeSet<>(record.part().cases());
         STATE_TABLES.forEach(table -> rows.changedRows(table).forEach(row -> numbers.add(row.owner.caseNumber())));
+        record.part()
+                .history()
+                .keySet()
+                .forEach(root ->
+                        rows.find("CH_CASE_SALT", root).after().ifPresent(salt -> numbers.add(salt.text("NUMBER_"))));
         numbers.remove("");
         checkAppeals(record, rows, index);
         for (String number : numbers) {
@@ -97,7 +104,9 @@ final class CaseRowRules {
             if (repaired.contains(number)) {
                 continue;
             }
+            rules.checkDefinitions();
             rules.checkTasks();
+            rules.checkTaskHistory();
             rules.checkTokens();
             rules.checkTimers();
             new CaseValueRules(record, rules, index).check(values);
@@ -178,14 +187,26 @@ final class CaseRowRules {
                 "its case's row and its start differ");
         RowChange.Row row = file.row();
         if (file.isInsert()) {
-            String applicant = events.stream()
+            List<ParsedTransition> openings = events.stream()
                     .filter(event ->
                             OPENED_FOR.contains(event.type()) && event.members().has("for"))
-                    .map(event -> event.text("for"))
-                    .findFirst()
-                    .orElse(record.actor("key"));
+                    .toList();
+            // The checker takes the applicant from a message only if it says that it opens the case.
+            require(
+                    openings.size() <= 1
+                            && openings.stream()
+                                    .allMatch(event -> !event.type().equals("message-received")
+                                            || event.members().has("opens"))
+                            && (!has("filed-on-behalf")
+                                    || record.part().actor().equals(Optional.of(row.text("FILED_BY_")))),
+                    Rule.ROWS,
+                    "it does not say clearly who has applied");
+            String applicant = openings.isEmpty()
+                    ? record.actor("key")
+                    : openings.getFirst().text("for");
             require(
                     row.text("SERVICE_").equals(start.orElseThrow().inherited("process"))
+                            && isDefinitionOf(row.text("DEFINITION_ID_"), start.orElseThrow())
                             && (row.text("APPLICANT_").equals(Actor.NO_APPLICANT)
                                     || RecordDigests.personKey(salt, row.text("APPLICANT_"))
                                             .equals(applicant)),
@@ -197,14 +218,16 @@ final class CaseRowRules {
                     require(
                             findOrigins(event)
                                     .anyMatch(
-                                            origin -> origin.text("APPLICANT_").equals(row.text("APPLICANT_"))),
+                                            origin -> origin.text("APPLICANT_").equals(row.text("APPLICANT_"))
+                                                    && origin.text("FILED_BY_").equals(row.text("FILED_BY_"))),
                             Rule.AUTHORITY,
                             "it opens a case for someone who has not applied");
                 }
             }
         }
         require(
-                !file.updates("SERVICE_", "APPLICANT_", "ORG_", "ROOT_ID_", "STARTED_AT_", "FILED_BY_"),
+                !file.updates("SERVICE_", "APPLICANT_", "ORG_", "ROOT_ID_", "STARTED_AT_", "FILED_BY_")
+                        && (!file.updates("DEFINITION_ID_") || has("migrated")),
                 Rule.ROWS,
                 "it changes whose case it is");
         String status = events.stream()
@@ -218,6 +241,75 @@ final class CaseRowRules {
                         && ends == (file.isInsert() ? row.get("ENDED_AT_") != null : file.updates("ENDED_AT_")),
                 Rule.ROWS,
                 "its case has another status or end than its events");
+    }
+
+    private boolean isDefinitionOf(String id, ParsedTransition event) {
+        JsonNode model = event.members().has("process") ? event.members() : event.header();
+        return rows.find("ACT_RE_PROCDEF", id).after().stream()
+                .anyMatch(definition -> definition.text("KEY_").equals(event.inherited("process"))
+                        && definition.number("VERSION_")
+                                == model.path("version").asLong(0));
+    }
+
+    /** A guest's node takes the form that it shows from the task's definition. */
+    private void checkDefinitions() throws InvalidRecordException {
+        for (RowChange execution : changes("ACT_RU_EXECUTION")) {
+            RowChange.Row row = execution.row();
+            String definition = row.text("PROC_DEF_ID_");
+            require(
+                    !execution.isInsert()
+                            || (row.text("ID_").equals(row.text("PROC_INST_ID_"))
+                                    ? events.stream()
+                                            .anyMatch(event ->
+                                                    event.type().equals("started") && isDefinitionOf(definition, event))
+                                    : definition.equals(rows.find("ACT_RU_EXECUTION", row.text("PROC_INST_ID_"))
+                                            .row()
+                                            .text("PROC_DEF_ID_"))),
+                    Rule.ROWS,
+                    "its token is in another process than its events");
+        }
+        for (RowChange task : changes("ACT_RU_TASK")) {
+            if (task.isInsert() || task.updates("EXECUTION_ID_")) {
+                RowChange.Row token = rows.find("ACT_RU_EXECUTION", task.row().text("EXECUTION_ID_"))
+                        .row();
+                require(
+                        token.text("PROC_DEF_ID_").equals(task.row().text("PROC_DEF_ID_"))
+                                && (task.isInsert()
+                                        || token.text("ACT_ID_")
+                                                .equals(task.row().text("TASK_DEF_KEY_"))),
+                        Rule.ROWS,
+                        "its tasks differ from its tokens");
+            }
+        }
+    }
+
+    /** Screens take from the history who has completed a task. */
+    private void checkTaskHistory() throws InvalidRecordException {
+        for (RowImage row : history("ACT_HI_TASKINST")) {
+            boolean completes = "completed".equals(row.value("DELETE_REASON_"));
+            require(
+                    row.value("ASSIGNEE_") == null && !completes
+                            || rows.changedRows("ACT_RU_TASK").stream()
+                                            .anyMatch(task -> task.key[0].equals(row.key()[0]))
+                                    && (!completes
+                                            || record.actor("key")
+                                                    .equals(RecordDigests.personKey(
+                                                            salt, String.valueOf(row.value("ASSIGNEE_")))))
+                            || row.change() == RowImage.Change.INSERT && !completes,
+                    Rule.ROWS,
+                    "its history says that someone else has done a task");
+        }
+    }
+
+    /** Returns the record's changes to one table of the case's history. */
+    List<RowImage> history(String table) {
+        return record
+                .part()
+                .history()
+                .getOrDefault(rows.find("CH_CASE", number).row().text("ROOT_ID_"), List.of())
+                .stream()
+                .filter(row -> row.table().name().equals(table))
+                .toList();
     }
 
     /** Screens show an approval from its row. */
@@ -408,6 +500,9 @@ final class CaseRowRules {
                                         .equals("GRANTED"))
                         .map(appeal -> appeal.row().text("ORIGINAL_"))
                 : rows.find("CH_REGISTER", SystemMapRules.OUTBOX, opening.text("message")).after().stream()
+                        .filter(_ -> rows.changes("CH_REGISTER").stream()
+                                .anyMatch(taken -> taken.row().text("REGISTER_").equals("message-inbox")
+                                        && taken.row().text("KEY_").equals(opening.text("message"))))
                         .map(envelope -> envelope.text("VALUE_").split(" ")[0]);
         return numbers.filter(origin -> !origin.equals(number))
                 .flatMap(origin -> rows.find("CH_CASE", origin).after().stream());

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.StoredVariable;
@@ -51,8 +52,8 @@ final class CaseValueRules {
     private record LastValue(
             ParsedTransition event, Optional<String> scope, String name, Predicate<StoredVariable> value) {}
 
-    /** The names of the input parameters that the record sets. */
-    private final Set<String> inputs = new HashSet<>();
+    /** The names of the input parameters that the record sets, and of the variables whose scopes it ends. */
+    private final Set<String> local = new HashSet<>();
 
     /** The commitments of the personal fields that the events state. */
     private final Map<String, String> fields = new HashMap<>();
@@ -98,7 +99,7 @@ final class CaseValueRules {
         Optional<String> scope = Optional.of(event.text("instance"))
                 .filter(_ -> event.text("mapping").isEmpty());
         if (event.text("mapping").equals("input")) {
-            inputs.add(name);
+            local.add(name);
             return;
         }
         lastValues.removeIf(earlier -> earlier.name().equals(name)
@@ -125,15 +126,23 @@ final class CaseValueRules {
         for (RowChange variable : file.changes("ACT_RU_VARIABLE")) {
             RowChange.Row row = variable.row();
             if (variable.isDelete() && hasEnded(row)) {
-                state(row.text("NAME_"), toVariable(row.get("TYPE_"), row.get("TEXT_"), row.get("LONG_"))::equals);
+                state(row.text("NAME_"), toVariable(row)::equals);
+                local.add(row.text("NAME_"));
             }
         }
         for (RowChange variable : file.changes("ACT_RU_VARIABLE")) {
             RowChange.Row row = variable.row();
-            require(!variable.updates("NAME_", "PROC_INST_ID_"), Rule.ROWS, "it renames a variable");
+            boolean ofBranch = Boolean.TRUE.equals(variable.before().orElse(row).get("IS_CONCURRENT_LOCAL_"));
+            require(
+                    !variable.updates("NAME_", "PROC_INST_ID_", "IS_CONCURRENT_LOCAL_")
+                            && (ofBranch || !variable.updates("EXECUTION_ID_"))
+                            && (variable.isDelete() || row.text("TASK_ID_").isEmpty()),
+                    Rule.ROWS,
+                    "it renames or moves a variable");
             if (variable.isDelete()) {
                 require(
-                        hasEnded(row) || file.has("passed|completed|cancelled"),
+                        hasEnded(row)
+                                || (ofBranch || isOfLoop(row.text("NAME_"))) && file.has("passed|completed|cancelled"),
                         Rule.ROWS,
                         "it drops a variable without an event");
             } else if (variable.isInsert() || variable.updates("TYPE_", "TEXT_", "TEXT2_", "LONG_", "DOUBLE_")) {
@@ -142,38 +151,39 @@ final class CaseValueRules {
         }
         String root = file.rows().find("CH_CASE", file.number()).row().text("ROOT_ID_");
         Map<Object, StoredVariable> latest = new HashMap<>();
-        for (RowImage row : record.part().history().getOrDefault(root, List.of())) {
-            if (row.table().name().equals("ACT_HI_DETAIL") && row.value("VAR_TYPE_") != null) {
+        Map<Object, Object> names = new HashMap<>();
+        for (RowImage row : file.history("ACT_HI_DETAIL")) {
+            require(row.change() == RowImage.Change.INSERT, Rule.ROWS, "it rewrites the history of a variable");
+            if (row.value("VAR_TYPE_") != null) {
+                String name = (String) row.value("NAME_");
+                names.put(row.value("VAR_INST_ID_"), name);
                 latest.put(
                         row.value("VAR_INST_ID_"),
-                        requireStated(
-                                (String) row.value("NAME_"),
-                                row.value("VAR_TYPE_"),
-                                row.value("TEXT_"),
-                                row.value("LONG_")));
+                        requireStated(name, row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_")));
             }
         }
-        for (RowImage row : record.part().history().getOrDefault(root, List.of())) {
-            if (row.table().name().equals("ACT_HI_VARINST")
-                    && row.value("VAR_TYPE_") != null
-                    && latest.containsKey(row.key()[0])) {
-                require(
-                        toVariable(row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_"))
-                                .equals(latest.get(row.key()[0])),
-                        Rule.ROWS,
-                        "its history has two values of a variable");
-            }
+        for (RowImage row : file.history("ACT_HI_VARINST")) {
+            Object id = row.key()[0];
+            Optional<RowChange.Row> running =
+                    file.rows().find("ACT_RU_VARIABLE", id).before();
+            StoredVariable known =
+                    latest.containsKey(id) || running.isEmpty() ? latest.get(id) : toVariable(running.get());
+            require(
+                    known != null
+                            && row.value("VAR_TYPE_") != null
+                            && known.equals(toVariable(row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_")))
+                            && (row.value("NAME_") == null
+                                    || row.value("NAME_")
+                                            .equals(running.<Object>map(old -> old.text("NAME_"))
+                                                    .orElse(names.get(id)))),
+                    Rule.ROWS,
+                    "its history has two values of a variable");
         }
         for (Map.Entry<Object, StoredVariable> value : latest.entrySet()) {
             Optional<RowChange.Row> row =
                     file.rows().find("ACT_RU_VARIABLE", value.getKey()).after();
             require(
-                    row.isEmpty()
-                            || toVariable(
-                                            row.get().get("TYPE_"),
-                                            row.get().get("TEXT_"),
-                                            row.get().get("LONG_"))
-                                    .equals(value.getValue()),
+                    row.isEmpty() || toVariable(row.get()).equals(value.getValue()),
                     Rule.ROWS,
                     "a variable does not end with its last value");
         }
@@ -192,11 +202,20 @@ final class CaseValueRules {
                 .flatMap(variable -> variable.after().stream())
                 .toList();
         for (RowChange.Row row : live) {
-            require(
-                    row.text("VAR_SCOPE_")
-                            .equals(row.text(row.text("TASK_ID_").isEmpty() ? "EXECUTION_ID_" : "TASK_ID_")),
-                    Rule.ROWS,
-                    "a variable is in two scopes");
+            require(row.text("VAR_SCOPE_").equals(row.text("EXECUTION_ID_")), Rule.ROWS, "a variable is in two scopes");
+        }
+        for (RowChange variable : file.changes("ACT_RU_VARIABLE")) {
+            RowChange.Row row = variable.row();
+            String name = row.text("NAME_");
+            boolean explained = !variable.isInsert()
+                    || row.text("VAR_SCOPE_").equals(root)
+                    || local.contains(name)
+                    || isOfLoop(name);
+            for (LastValue last : lastValues) {
+                explained |=
+                        last.name().equals(name) && !last.scope().equals(Optional.of("")) && holds(row, last.value());
+            }
+            require(explained, Rule.ROWS, "it hides " + name + " behind a local variable");
         }
         for (LastValue last : lastValues) {
             boolean stored = false;
@@ -214,11 +233,7 @@ final class CaseValueRules {
     private boolean mayBeGone(LastValue last) {
         return last.scope()
                 .map(tag -> !file.isOpen(tag))
-                .orElseGet(() -> inputs.contains(last.name())
-                        || file.changes("ACT_RU_VARIABLE").stream()
-                                .anyMatch(row -> row.isDelete()
-                                        && row.row().text("NAME_").equals(last.name())
-                                        && hasEnded(row.row()))
+                .orElseGet(() -> local.contains(last.name())
                         || file.events().stream()
                                 .anyMatch(end -> end.type().matches("completed|cancelled")
                                         && end.text("element")
@@ -226,16 +241,17 @@ final class CaseValueRules {
     }
 
     private static boolean holds(RowChange.Row row, Predicate<StoredVariable> value) throws InvalidRecordException {
-        return value.test(toVariable(row.get("TYPE_"), row.get("TEXT_"), row.get("LONG_")));
+        return value.test(toVariable(row));
+    }
+
+    private static StoredVariable toVariable(RowChange.Row row) throws InvalidRecordException {
+        return toVariable(row.get("TYPE_"), row.get("TEXT_"), row.get("LONG_"));
     }
 
     private StoredVariable requireStated(String name, Object type, Object text, Object number)
             throws InvalidRecordException {
         StoredVariable value = toVariable(type, text, number);
-        require(
-                isStated(name, value) || LOOP_VARIABLES.contains(name) || isLoopElement(name),
-                Rule.ROWS,
-                "no event states its value of " + name);
+        require(isStated(name, value) || isOfLoop(name), Rule.ROWS, "no event states its value of " + name);
         return value;
     }
 
@@ -245,11 +261,15 @@ final class CaseValueRules {
                 .isDelete();
     }
 
-    private boolean isLoopElement(String name) {
-        return file.events().stream()
-                .flatMap(event ->
-                        file.findElement(event, event.text("element").replace(CaseRowRules.LOOP_BODY, "")).stream())
-                .anyMatch(element -> element.loopVariable().equals(name));
+    private boolean isOfLoop(String name) {
+        return LOOP_VARIABLES.contains(name)
+                || file.events().stream()
+                        .flatMap(event ->
+                                file
+                                        .findElement(
+                                                event, event.text("element").replace(CaseRowRules.LOOP_BODY, ""))
+                                        .stream())
+                        .anyMatch(element -> element.loopVariable().equals(name));
     }
 
     /** A commitment covers a number's text, but the engine reads the other column. */
@@ -265,9 +285,11 @@ final class CaseValueRules {
         for (RowChange field : file.changes("CH_FIELD")) {
             require(
                     !field.isDelete()
-                            && field.row()
-                                    .text("COMMITMENT_")
-                                    .equals(fields.get(field.row().text("FIELD_"))),
+                            && (field.row()
+                                            .text("COMMITMENT_")
+                                            .equals(fields.get(field.row().text("FIELD_")))
+                                    || field.row().text("FIELD_").endsWith(NotificationService.ADDRESS_FIELD)
+                                            && file.rows().executor().isPortal()),
                     Rule.ROWS,
                     "no event states its personal field " + field.row().text("FIELD_"));
         }

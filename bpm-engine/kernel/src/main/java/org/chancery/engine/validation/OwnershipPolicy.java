@@ -23,10 +23,10 @@ import org.chancery.engine.spi.conformance.RowChange;
  *     stands for an insert.
  * @param terms each one that names an owner must name the executor; the first is the row's owner
  * @param fallbacks the first that names an owner does so if no term has
- * @param authors the columns that name who has written the row
+ * @param limits the terms {@code author} and {@code ref}, which name no owner
  */
 record OwnershipPolicy(
-        String keyPrefix, List<String> columns, List<Term> terms, List<Term> fallbacks, List<Term> authors) {
+        String keyPrefix, List<String> columns, List<Term> terms, List<Term> fallbacks, List<Term> limits) {
     private static final Pattern SELECTOR = Pattern.compile("(\\w+)(?:\\[(.+)]|\\((.+)\\))?");
     private static final OwnershipPolicy UNDECLARED =
             new OwnershipPolicy("", List.of(), List.of(), List.of(new Term("nobody", "", "")), List.of());
@@ -37,6 +37,10 @@ record OwnershipPolicy(
             String[] parts = (text + "::").split(":", -1);
             return new Term(parts[0], parts[1], parts[2]);
         }
+    }
+
+    List<Term> limits(String kind) {
+        return limits.stream().filter(term -> term.kind().equals(kind)).toList();
     }
 
     /** The policies of all installed modules, by table. */
@@ -52,7 +56,7 @@ record OwnershipPolicy(
                                 SELECTOR.matcher(words[0]).results().findFirst().orElseThrow();
                         Map<Boolean, List<Term>> byRole = parseTerms(words[1]).stream()
                                 .collect(Collectors.partitioningBy(
-                                        term -> term.kind().equals("author")));
+                                        term -> term.kind().matches("author|ref")));
                         byTable.computeIfAbsent(selector.group(1), _ -> new ArrayList<>())
                                 .add(new OwnershipPolicy(
                                         Objects.requireNonNullElse(selector.group(2), ""),

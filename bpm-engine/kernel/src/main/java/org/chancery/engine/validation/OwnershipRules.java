@@ -49,7 +49,9 @@ final class OwnershipRules {
     private Optional<RowOwner> findOwner(RowChangeSet.Entry row) {
         if (row.values != null && row.written && visited.add(row)) {
             OwnershipPolicy policy = schema.policies().forRow(row);
-            if (row.owner == null || policy.terms().stream().anyMatch(term -> isUpdated(row, term.column()))) {
+            if (row.owner == null
+                    || Stream.concat(policy.terms().stream(), policy.fallbacks().stream())
+                            .anyMatch(term -> isUpdated(row, term.column()))) {
                 row.owner = Stream.concat(policy.terms().stream(), policy.fallbacks().stream())
                         .map(term -> resolve(term, row))
                         .flatMap(Optional::stream)
@@ -178,25 +180,25 @@ final class OwnershipRules {
 
     /** The owner of a case must not write, alter or remove anything in the name of another organisation's user. */
     private void checkAuthors(RowChangeSet.Entry row) throws InvalidRecordException {
-        for (OwnershipPolicy.Term term : schema.policies().forRow(row).authors()) {
+        for (OwnershipPolicy.Term term : schema.policies().forRow(row).limits("author")) {
             RowChange change = row.toChange();
             for (RowChange.Row side : Stream.concat(change.before().stream(), change.after().stream())
                     .toList()) {
                 String person = side.text(term.column());
                 if (!person.isEmpty()) {
-                    checkAuthor(row, side, person);
+                    checkAuthor(row, side, person, !term.table().isEmpty());
                 }
             }
         }
     }
 
-    private void checkAuthor(RowChangeSet.Entry row, RowChange.Row values, String person)
+    private void checkAuthor(RowChangeSet.Entry row, RowChange.Row values, String person, boolean openToGuests)
             throws InvalidRecordException {
         RowOwner author = findPerson(person)
                 .or(() ->
                         record.part().actor().filter(person::equals).map(_ -> RowOwner.department(record.actor("org"))))
                 .orElse(RowOwner.PORTAL);
-        if (!author.member(roster).equals(roster.findByDepartment(record.actor("org")))
+        if (!(openToGuests && author.member(roster).equals(roster.findByDepartment(record.actor("org"))))
                 && !isFiledDocument(row, person)) {
             requireExecutor(author, "the author of a row of " + row.table.name());
         }
@@ -225,6 +227,10 @@ final class OwnershipRules {
             return;
         }
         String what = "a row of " + row.table.name();
+        require(
+                row.before.isPresent() || schema.policies().forColumns(row).isEmpty(),
+                Rule.AUTHORITY,
+                "only another organisation inserts " + what);
         if (row.before.isPresent()) {
             requireExecutor(row.before.get().owner(), what);
         }
@@ -244,13 +250,22 @@ final class OwnershipRules {
                 checkReference(row, named);
             }
         }
+        for (OwnershipPolicy.Term term : schema.policies().forRow(row).limits("ref")) {
+            if (row.before.isEmpty() || isUpdated(row, term.column())) {
+                checkReference(row, resolve(term, row));
+            }
+        }
         for (var reference :
                 schema.constraints().get(row.table.name()).references().entrySet()) {
             if (row.values[reference.getKey()] instanceof String key && row.owner.type() != RowOwner.Type.ANYONE) {
                 checkReference(
                         row,
                         findOwner(rows.find(reference.getValue(), key))
-                                .filter(_ -> !reference.getValue().name().matches("ACT_RE_.*|ACT_RU_JOBDEF")));
+                                .filter(_ -> !reference.getValue().name().matches("ACT_RE_.*|ACT_RU_JOBDEF"))
+                                // Bytes belong to the first case of the record that has stored them.
+                                .map(owner -> reference.getValue().name().equals("ACT_GE_BYTEARRAY")
+                                        ? new RowOwner(owner.type(), owner.name(), "")
+                                        : owner));
             }
         }
     }
@@ -275,6 +290,11 @@ final class OwnershipRules {
     private void checkReference(RowChangeSet.Entry row, Optional<RowOwner> other) throws InvalidRecordException {
         if (other.isPresent()) {
             requireExecutor(other.get(), "what a row of " + row.table.name() + " refers to");
+            String number = other.get().caseNumber();
+            require(
+                    number.isEmpty() || row.owner.caseNumber().isEmpty() || number.equals(row.owner.caseNumber()),
+                    Rule.ROWS,
+                    "a row of " + row.table.name() + " belongs to two cases");
         }
     }
 

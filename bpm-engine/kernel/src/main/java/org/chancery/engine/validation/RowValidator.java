@@ -153,6 +153,7 @@ final class RowValidator implements RecordedRows {
         owners.check();
         keys.check();
         checkArchive();
+        checkJobs();
         checkCounters();
         checkHistory();
         new SystemMapRules(state, record, this).check();
@@ -204,6 +205,10 @@ final class RowValidator implements RecordedRows {
                     Rule.ROWS,
                     "it restores a part of a case");
         }
+        require(
+                changedRows("CH_ARCHIVE").stream().allMatch(row -> row.key[0].equals(0L)),
+                Rule.ROWS,
+                "it adds a second archive");
         RowChangeSet.Entry archive = rows.find(tables.require("CH_ARCHIVE"), 0L);
         long oldest = archive.after().map(row -> row.number("MARKERS_FROM_")).orElse(-1L);
         if (archive.isChanged() || !record.part().archived().isEmpty()) {
@@ -229,6 +234,20 @@ final class RowValidator implements RecordedRows {
                         Rule.ROWS,
                         "it changes a leaf's marker");
             }
+        }
+    }
+
+    /** Whoever inherits a service runs its jobs, and a job's configuration can name anything. */
+    private void checkJobs() throws InvalidRecordException {
+        for (RowChange job : changes("ACT_RU_JOB")) {
+            RowChange.Row row = job.row();
+            require(
+                    !row.text("PROCESS_INSTANCE_ID_").isEmpty()
+                            || row.text("EXECUTION_ID_").isEmpty()
+                                    && row.text("HANDLER_TYPE_").equals("timer-start-event")
+                                    && row.text("HANDLER_CFG_").equals(row.text("PROCESS_DEF_KEY_")),
+                    Rule.ROWS,
+                    "it has a job without a case that does not open one");
         }
     }
 

@@ -1,11 +1,11 @@
 package org.chancery.engine.message;
-import java.util.List;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.ADMIN;
 import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import org.chancery.engine.cases.LicenceBundles;
@@ -55,9 +55,11 @@ class ForeignMessageVerifierTest {
             assertThat(matches.test(sent, "Wei")).isTrue();
             assertThat(matches.test(sent, "Thief")).isFalse();
             assertThat(List.of(
-                    new CaseMessage(sent.id(), "source", sent.leaf(), sent.position(), "", otherArea, true),
-                    new CaseMessage(sent.id(), "licence", sent.leaf(), sent.position(), "", sent.fields(), true),
-                    new CaseMessage(sent.id(), "source", sent.leaf(), sent.position() - 1, "", sent.fields(), true)))
+                            new CaseMessage(sent.id(), "source", sent.leaf(), sent.position(), "", otherArea, true),
+                            new CaseMessage(
+                                    sent.id(), "licence", sent.leaf(), sent.position(), "", sent.fields(), true),
+                            new CaseMessage(
+                                    sent.id(), "source", sent.leaf(), sent.position() - 1, "", sent.fields(), true)))
                     .noneMatch(lie -> matches.test(lie, "Wei"));
         }
     }

@@ -203,7 +203,16 @@ class RecordValidatorTest {
         ForgedRecord anonymous = decision.replace("\"actor\":\\{[^}]*},", "");
 
         assertRejected(member.sign(anonymous, LIAR), Rule.SIGNATURE, "not signed");
-        assertRejected(member.sign(anonymous.withPerson(Optional.empty()), LIAR), Rule.EVENTS, "nobody");
+        assertRejected(
+                member.sign(anonymous.withPerson(Optional.empty()), LIAR), Rule.ROWS, "someone else has done a task");
+        assertRejected(
+                member.sign(
+                        anonymous
+                                .withPerson(Optional.empty())
+                                .withColumn("ACT_HI_TASKINST", "DELETE_REASON_", _ -> "other"),
+                        LIAR),
+                Rule.EVENTS,
+                "nobody");
         assertRejected(
                 member.sign(decision.replace("\"org\":\"amr\"", "\"org\":\"psb\""), LIAR),
                 Rule.EVENTS,
@@ -329,6 +338,48 @@ class RecordValidatorTest {
                 signedByMarket(decision.replace(".*\"type\":\"variable\"}\n", again)),
                 Rule.ROWS,
                 "the last value of verdict");
+    }
+
+    @Test
+    void ownerCannotShowAnotherValueOnATaskOrInTheHistory() {
+        ForgedRecord application = intercept(() -> engine.submit("second"));
+        Object variable = decision.opened()
+                .images("ACT_RU_VARIABLE")
+                .findFirst()
+                .orElseThrow()
+                .key()[0];
+        complete(AMR_LI, ASK_FOR_MORE);
+        member.follow();
+
+        assertRejected(
+                member.sign(
+                        application.withColumn("ACT_HI_DETAIL", "VAR_INST_ID_", _ -> variable),
+                        LIAR,
+                        Optional.of("portal")),
+                Rule.ROWS,
+                "two values");
+        assertRejected(
+                member.sign(
+                        application.withColumn("ACT_RU_VARIABLE", "VAR_SCOPE_", _ -> "task"),
+                        LIAR,
+                        Optional.of("portal")),
+                Rule.ROWS,
+                "two scopes");
+        assertRejected(
+                member.sign(
+                        application.withEvent("{\"for\":\"x\",\"type\":\"message-received\"}"),
+                        LIAR,
+                        Optional.of("portal")),
+                Rule.ROWS,
+                "who has applied");
+    }
+
+    @Test
+    void historyNamesWhoeverHasCompletedTheTask() {
+        assertRejected(
+                signedByMarket(decision.withColumn("ACT_HI_TASKINST", "ASSIGNEE_", _ -> "p-wang")),
+                Rule.ROWS,
+                "someone else");
     }
 
     @Test

@@ -47,7 +47,7 @@ class RowOwnershipTest {
             "revenue",
             Set.of("tax"),
             LIAR,
-            Set.of("psb"));
+            Set.of("psb", "service:own"));
     private static final byte[] SECRET = {1};
 
     private final SharedEngine engine = SharedEngine.borrow(LicenceBundles.withoutHandler(), LicenceBundles.checks());
@@ -297,6 +297,31 @@ class RowOwnershipTest {
                 Rule.AUTHORITY,
                 "CH_APPEAL belongs to portal",
                 insert("CH_APPEAL", Map.of("APPEAL_", "own", "ORIGINAL_", number, "ATTEMPT_", 1)));
+        assertRejected(
+                Rule.ROWS,
+                "second archive",
+                insert("CH_ARCHIVE", Map.of("ID_", -1, "RECORDS_", 0, "MARKERS_FROM_", 0)));
+        assertRejected(Rule.ROWS, "another hash", insert("CH_MODEL_TEXT", Map.of("HASH_", "x", "DEFLATED_", new byte[] {
+            0x78, 1, 3, 0, 0, 0, 0, 1
+        })));
+        assertRejected(
+                Rule.ROWS,
+                "job without a case",
+                insert(
+                        "ACT_RU_JOB",
+                        Map.of(
+                                "ID_",
+                                "x",
+                                "TYPE_",
+                                "message",
+                                "HANDLER_TYPE_",
+                                "event",
+                                "PROCESS_DEF_KEY_",
+                                "own",
+                                "SUSPENSION_STATE_",
+                                1,
+                                "PRIORITY_",
+                                0)));
         assertRejected(Rule.AUTHORITY, "belongs to market", mapEntry("case-openings", number, "9 0"));
         assertRejected(Rule.AUTHORITY, "belongs to market", mapEntry("issued.title", "T-000001", number));
         assertRejected(Rule.AUTHORITY, "belongs to portal", mapEntry("chancery.ratings-published", "licence", "x"));

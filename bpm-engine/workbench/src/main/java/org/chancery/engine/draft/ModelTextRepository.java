@@ -32,11 +32,14 @@ public record ModelTextRepository(Connection connection) {
         return Jdbc.query(
                         connection, "select DEFLATED_ from CH_MODEL_TEXT where HASH_ = ?", row -> row.getBytes(1), hash)
                 .stream()
-                .map(deflated -> readAll(new InflaterInputStream(new ByteArrayInputStream(deflated))))
-                .map(content -> new String(content, StandardCharsets.UTF_8))
+                .map(ModelTextRepository::inflate)
                 .filter(text -> ModelFiles.hash(text).equals(hash))
                 .findFirst()
                 .orElseThrow(() -> new EngineException.Failed("no text has the hash " + hash, null));
+    }
+
+    public static String inflate(byte[] deflated) {
+        return new String(readAll(new InflaterInputStream(new ByteArrayInputStream(deflated))), StandardCharsets.UTF_8);
     }
 
     private static byte[] readAll(InputStream stream) {

@@ -21,6 +21,7 @@ import org.chancery.engine.api.workbench.ReleaseService.State;
 import org.chancery.engine.api.workbench.ReleaseService.Step;
 import org.chancery.engine.api.workbench.ReleaseService.Terms;
 import org.chancery.engine.draft.DraftRepository;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.Ledger;
@@ -72,15 +73,18 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
                 now);
     }
 
-    /** Returns whether no release is due and the version is the latest. One query, since every submission runs it. */
+    /**
+     * Returns whether no release is due and the version is the latest. One query, since every submission runs it. On a shared
+     * ledger only the service's own releases count, so that an inherited one that cannot be activated blocks no other service.
+     */
     static boolean isCurrent(Connection connection, ModelRevisionRef.DeployedVersion version, Instant now) {
         return !Jdbc.exists(
                 connection,
-                "select 1 from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?"
-                        + OwnedRows.andService(connection, "SERVICE_")
+                "select 1 from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ? and SERVICE_ like ?"
                         + " union all select 1 from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ > ?",
                 State.APPROVED,
                 now,
+                EngineTransaction.of(connection).memberScope().isShared() ? version.service() : "%",
                 version.service(),
                 version.version());
     }

@@ -1,5 +1,6 @@
 package org.chancery.engine.workbench;
 
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.workbench.BacktestService;
 import org.chancery.engine.api.workbench.DraftService;
@@ -13,6 +14,7 @@ import org.chancery.engine.deployment.DefaultModelService;
 import org.chancery.engine.deployment.OperatonDeploymentTarget;
 import org.chancery.engine.deployment.ReleaseScheduler;
 import org.chancery.engine.draft.DefaultDraftService;
+import org.chancery.engine.draft.ModelTextRepository;
 import org.chancery.engine.lab.LabGrader;
 import org.chancery.engine.model.DefaultModelCheckService;
 import org.chancery.engine.modeldiff.ModelFilesDiff;
@@ -22,15 +24,20 @@ import org.chancery.engine.release.DefaultReleaseService;
 import org.chancery.engine.release.ScheduledDeployer;
 import org.chancery.engine.scenario.DefaultScenarioService;
 import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.privacy.PublicReasonFormat;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.Violation;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /** Provides drafts, checks, comparisons, scenarios, backtests and releases, and grades labs. */
-public final class WorkbenchModule implements ServiceExtension, ReleaseExtension {
+public final class WorkbenchModule implements ServiceExtension, ReleaseExtension, RowRuleExtension {
 
     @Override
     public String id() {
@@ -82,5 +89,25 @@ public final class WorkbenchModule implements ServiceExtension, ReleaseExtension
             TransactionRunner transactions,
             DefaultModelService models) {
         return new ScheduledDeployer(config, shard, ledger, engine, transactions, models);
+    }
+
+    /** All organisations share the texts, and an heir of a service must be able to load its releases. */
+    @Override
+    public void checkRows(RecordedRows record) throws InvalidRecordException {
+        for (RowChange text : record.changes("CH_MODEL_TEXT")) {
+            InvalidRecordException.require(
+                    text.isInsert()
+                            && ModelFiles.hash(ModelTextRepository.inflate(
+                                            (byte[]) text.row().get("DEFLATED_")))
+                                    .equals(text.row().text("HASH_")),
+                    Violation.Rule.ROWS,
+                    "its text of a model has another hash");
+        }
+        for (RowChange draft : record.changes("CH_MODEL_DRAFT")) {
+            InvalidRecordException.require(
+                    !draft.isDelete() && !draft.updates("SERVICE_"),
+                    Violation.Rule.ROWS,
+                    "it takes a draft from its releases");
+        }
     }
 }

@@ -73,7 +73,8 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
         for (ShardReader shard : shards()) {
             ids.stream()
                     .flatMap(id -> keysOf(shard).find(id).stream())
-                    .flatMap(log -> query(shard, rows -> rows.findLatest(log, limit)).stream())
+                    // Oldest first, so that nobody can replace an entry by adding one with its id.
+                    .flatMap(log -> query(shard, rows -> rows.findLatest(log, limit)).reversed().stream())
                     .map(row -> row.content().details())
                     .forEach(details -> byId.putIfAbsent(details.entry().id(), details));
         }

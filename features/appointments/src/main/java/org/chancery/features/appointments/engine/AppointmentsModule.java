@@ -10,6 +10,10 @@ import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.InvalidRecordException;
+import org.chancery.engine.spi.conformance.RecordedRows;
+import org.chancery.engine.spi.conformance.RowChange;
+import org.chancery.engine.spi.conformance.RowRuleExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.module.AccessLogTable;
 import org.chancery.engine.spi.module.ModuleContext;
@@ -21,10 +25,12 @@ import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.features.appointments.AppointmentService;
 import org.chancery.features.appointments.AppointmentService.State;
 import org.chancery.features.appointments.Office;
+import org.chancery.ledger.Violation;
 
 /** Connects appointments to the engine. */
 public final class AppointmentsModule
         implements ServiceExtension,
+                RowRuleExtension,
                 DeploymentExtension,
                 TemplateExtension,
                 CaseExtension,
@@ -108,5 +114,20 @@ public final class AppointmentsModule
                         .find(id)
                         .map(visit -> visit.caseNumber().orElse(""))
                 : Optional.empty();
+    }
+
+    /** The owner of a case books only its applicant's visits. */
+    @Override
+    public void checkRows(RecordedRows record) throws InvalidRecordException {
+        for (RowChange visit : record.changes("CH_VISIT")) {
+            RowChange.Row row = visit.row();
+            InvalidRecordException.require(
+                    record.find("CH_OFFICE", row.text("OFFICE_")).after().isPresent()
+                            && !visit.updates("PERSON_", "OFFICE_")
+                            && record.find("CH_CASE", row.text("CASE_NUMBER_")).after().stream()
+                                    .allMatch(file -> file.text("APPLICANT_").equals(row.text("PERSON_"))),
+                    Violation.Rule.ROWS,
+                    "its visit is of another person or office");
+        }
     }
 }

@@ -198,6 +198,23 @@ public final class AttestationsModule
 
     @Override
     public void checkRows(RecordedRows record) throws InvalidRecordException {
+        for (RowChange presentation : record.changes("CH_PRESENTATION")) {
+            boolean isEmptied = presentation.row().text("CONTENT_").isEmpty();
+            InvalidRecordException.require(
+                    record.executor().isPortal()
+                            || presentation.isDelete()
+                            || !presentation.isInsert()
+                                    && !presentation.updates("ATTEMPT_", "PERSON_", "TYPE_", "AT_")
+                                    && (isEmptied
+                                            || !presentation.updates("CONTENT_")
+                                                    && presentation
+                                                            .before()
+                                                            .orElseThrow()
+                                                            .text("CASE_")
+                                                            .isEmpty()),
+                    Violation.Rule.AUTHORITY,
+                    "only the portal accepts a presentation");
+        }
         for (RowChange signature : record.changes("CH_SIGNATURE")) {
             InvalidRecordException.require(
                     !signature.isDelete()

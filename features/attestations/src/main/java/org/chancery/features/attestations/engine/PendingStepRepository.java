@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.OwnedRows;
 import org.chancery.engine.spi.cases.WaitingStep;
 import org.chancery.engine.spi.sql.Jdbc;
 
@@ -42,7 +43,8 @@ record PendingStepRepository(Connection connection) {
     List<WaitingStep> findByCommitment(String commitment) {
         return toOpenSteps(Jdbc.strings(
                 connection,
-                "select STEP_ from CH_ATTESTATION_STEP where COMMITMENT_ = ? order by STEP_ for update",
+                "select STEP_ from CH_ATTESTATION_STEP where COMMITMENT_ = ?"
+                        + OwnedRows.andCase(connection, "CH_ATTESTATION_STEP.CASE_") + " order by STEP_ for update",
                 commitment));
     }
 

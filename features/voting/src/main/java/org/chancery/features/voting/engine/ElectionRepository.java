@@ -85,7 +85,9 @@ record ElectionRepository(Connection connection) {
 
     /** Returns the elections for which there may be background work. */
     List<StoredElection> findActive() {
-        return Jdbc.query(connection, SELECT + "where ACTIVE_ = 1", ElectionRepository::read);
+        return EngineTransaction.of(connection).memberScope().isShared()
+                ? List.of() // it has no elections, so any row is a member's invention
+                : Jdbc.query(connection, SELECT + "where ACTIVE_ = 1", ElectionRepository::read);
     }
 
     /** Returns the elections whose online voting has begun, and ends after this time; the latest first. */
