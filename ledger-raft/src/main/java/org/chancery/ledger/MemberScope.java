@@ -86,6 +86,22 @@ public record MemberScope(Optional<MemberRoster> shared, String node, List<Membe
         return condition(voter, member -> member.nodeKeys().keySet());
     }
 
+    /**
+     * Returns an SQL condition: that this expression names a node that it has had. The portal also has the rows without a
+     * name, but unlike with {@link #nodeCondition}, not those of a removed member.
+     */
+    public String ownNodeCondition(String voter) {
+        return !isShared()
+                ? "true"
+                : rosters.stream()
+                        .filter(MemberRoster::isShared)
+                        .flatMap(roster -> member().flatMap(own -> roster.findByName(own.name())).stream())
+                        .map(own -> ", '" + own.node() + "'")
+                        .distinct()
+                        .collect(Collectors.joining(
+                                "", "coalesce(" + voter + ", '') in (" + (isPortal() ? "''" : "'-'"), ")"));
+    }
+
     /** Returns the id under which it may introduce a person. See {@link MemberRoster#findIssuer}. */
     public String personId(UUID id) {
         return "p-" + id

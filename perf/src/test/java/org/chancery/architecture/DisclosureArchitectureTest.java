@@ -34,7 +34,8 @@ class DisclosureArchitectureTest {
             InboxPreferenceStore MoneyStepExecutor PersonalDataBlindIndex PersonalFieldCipher PersonalFieldRepository
             PayeeCheck PersonalValueSession PresentationRepository PublicReasonValidator Reconciler RegisterReader
             RowPlanner ScenarioCase ExecutionTaskContext SubjectResolver
-            TaskDraftStore EngineTransaction OperatonRuntime PersonalValue""";
+            TaskDraftStore EngineTransaction OperatonRuntime PersonalValue
+            AuthoredRowReader ForeignMessageVerifier SubmissionMatcher""";
 
     /** These show the office's own notes or sign-in data, or serve an offline audit. The tracker does not list such reads. */
     private static final String UNTRACKED = """

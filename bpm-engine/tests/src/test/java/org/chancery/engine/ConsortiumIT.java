@@ -24,6 +24,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -31,11 +32,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -61,6 +64,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.LoginService;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.ClusterNodeService;
@@ -217,7 +221,7 @@ class ConsortiumIT {
                 call -> call.method().getName().equals("messaging") ? Optional.of(lying) : call.invokeOn(ledger));
     }
 
-    private static <T> T proxy(Class<T> type, ServiceInvoker handler) {
+    static <T> T proxy(Class<T> type, ServiceInvoker handler) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
@@ -750,6 +754,40 @@ class ConsortiumIT {
         start(REVENUE);
         assertThat(keys(REVENUE).find("p-split")).get().isEqualTo(key);
         assertSameLog();
+    }
+
+    @Test
+    void rollingUpgradeChangesTheRulesWithoutRejectingAnyRecord() throws Exception {
+        owner = MARKET;
+        enrol(writeRoster(2, UnaryOperator.identity(), HONEST));
+        byte[] file = new byte[2 * NextRulesProvider.MAX_BYTES];
+        new Random(28).nextBytes(file);
+        System.arraycopy("%PDF-1.7\n".getBytes(StandardCharsets.US_ASCII), 0, file, 0, 9);
+        List<String> numbers = new ArrayList<>(List.of(apply("before")));
+        Consumer<String> attach =
+                number -> engine(PORTAL).service(DocumentService.class).attach(FOUNDER, number, "plan.pdf", file);
+        attach.accept(numbers.getFirst());
+
+        for (int node = LIAR; node >= PORTAL; node--) {
+            nodes.remove(node).stop();
+            // A new checker discards the state that the old one has saved.
+            DataFiles.deleteRecursively(directory(node).resolve("voter-" + node + "/validator"));
+            start(node);
+            numbers.add(apply("during " + node));
+        }
+        enrol(writeRoster(3, text -> text.replace("rules 1", "rules 2"), HONEST));
+
+        for (String number : numbers) {
+            complete(MARKET, AMR_LI, number, GRANT);
+        }
+        assertThatThrownBy(() -> attach.accept(numbers.getLast())).hasStackTraceContaining("too large for version 2");
+        assertSameLog();
+        assertThat(NextRulesProvider.IN_USE)
+                .filteredOn(state -> state.startsWith(temp))
+                .hasSize(4);
+        assertThat(nodes.values())
+                .allSatisfy(
+                        node -> assertThat(node.consortium().rejectedEntries()).isEmpty());
     }
 
     @Test

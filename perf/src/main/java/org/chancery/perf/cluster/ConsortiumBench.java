@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,15 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.ShardRegistry;
-import org.chancery.engine.validation.RecordValidator;
-import org.chancery.ledger.raft.consortium.RosterFile;
-import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
-import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.SampleSummary;
 import org.chancery.perf.Timing;
+import org.chancery.perf.faults.BenchRoster;
 import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.faults.MultiProcessCluster;
 
@@ -101,26 +98,16 @@ public record ConsortiumBench(int clients, int seconds, int rounds, Duration max
      */
     private static void enrol(BenchTarget system, List<Path> data, int number, int users, int owner, Path keys)
             throws IOException, InterruptedException {
-        StringBuilder text = new StringBuilder("chancery-members v1\nlog %s\nnumber %d\nrules %d\n"
-                .formatted(MultiProcessCluster.ORIGIN, number, RecordValidator.RULES));
-        List<LogKeyAdmin.Officer> officers = new ArrayList<>();
+        BenchRoster roster = new BenchRoster(number, data, keys);
         for (int node = 0; node < data.size(); node++) {
             String name = "member" + node;
-            String voter = "voter-" + (node + 1);
-            text.append("member %s\nhost %1$s.example\nnode %s %s\ndepartment %1$s\n"
-                    .formatted(name, voter, RosterFile.nodeKeys(data.get(node)).get(voter)));
-            text.append(node == users ? "department public\ndepartment " + BenchModel.GROUP + "\n" : "");
-            text.append(node == owner ? "service " + MODEL.key() + "\n" : "");
-            for (String officer : List.of(name + "-a", name + "-b")) {
-                officers.add(new LogKeyAdmin.Officer(officer, keys.resolve(officer + ".p12")));
-                text.append("officer " + LogKeyAdmin.loadOrCreateOfficerKey(officers.getLast()) + "\n");
-            }
+            roster.addMember(
+                    name,
+                    List.of(node),
+                    node == users ? List.of(name, Actor.PUBLIC, BenchModel.GROUP) : List.of(name),
+                    node == owner ? List.of(MODEL.key()) : List.of());
         }
-        RosterFile roster = new RosterFile(Files.writeString(keys.resolve("roster"), text));
-        officers.forEach(officer -> roster.sign(note -> OfficerSignatures.sign(officer, note)));
-        for (Path directory : data) {
-            Files.copy(roster.file(), RosterFile.in(directory).file(), StandardCopyOption.REPLACE_EXISTING);
-        }
+        roster.distribute();
         for (int node = 0; node < data.size(); node++) {
             int client = node;
             Timing.await(

@@ -17,8 +17,10 @@ import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.node.ShardedEngine;
+import org.chancery.ledger.Consortium;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.MemberRoster;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.node.LedgerNode;
 
@@ -109,6 +111,18 @@ public final class BenchNodeServer {
             case "open" -> Long.toString(engine.workload().openCases());
             case "due" -> Long.toString(engine.workload().dueJobs());
             case "differing" -> Long.toString(engine.integrity().status().differing());
+            case "roster" ->
+                engine.ledger()
+                        .consortium()
+                        .flatMap(Consortium::roster)
+                        .map(MemberRoster::number)
+                        .orElse(0)
+                        .toString();
+            case "rejected" ->
+                engine.ledger().consortium().stream()
+                        .flatMap(consortium -> consortium.rejectedEntries().stream())
+                        .map(entry -> entry.violation().toString())
+                        .collect(Collectors.joining("; "));
             case "state" -> shards().stream().map(BenchNodeServer::state).collect(Collectors.joining(", "));
             case "heap" -> {
                 System.gc();

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.perf.Timing;
 import org.chancery.perf.hosts.VirtualHosts;
@@ -19,7 +21,7 @@ import org.chancery.testkit.Tool;
 /**
  * Runs seeded rounds that inject a fault into one of three nodes, while clients use all nodes and two shards. The other
  * two nodes must keep working. At the end, every acknowledged change exists once, every job has run once, every history
- * is linearizable, and all nodes agree.
+ * is linearizable, no node has rejected a record, and all nodes agree.
  */
 public final class ClusterFaultRunner {
 
@@ -164,6 +166,7 @@ public final class ClusterFaultRunner {
                 FaultTestWorkload clients =
                         new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, seed, requests, callLog)) {
             log("clients started");
+            enrol(cluster);
             cluster.addShard(ConsistencyChecker.EAST, ConsistencyChecker.EAST);
             awaitProgressInEachShard(cluster, clients, Map.of(), "at the start");
             log("second shard added; clients use both");
@@ -177,6 +180,21 @@ public final class ClusterFaultRunner {
         }
         violations.forEach(out::println);
         return violations;
+    }
+
+    /** One organisation has all nodes, because shards and a failover between engines need that. */
+    private void enrol(MultiProcessCluster cluster) throws IOException, InterruptedException {
+        List<Integer> nodes =
+                IntStream.range(0, MultiProcessCluster.NODES).boxed().toList();
+        new BenchRoster(1, nodes.stream().map(cluster::dataDirectory).toList(), directory)
+                .addMember("office", nodes, List.of(Actor.PUBLIC, "amr", "operations"), List.of())
+                .distribute();
+        Timing.await(
+                "the roster",
+                STALL_TIMEOUT,
+                100,
+                () -> cluster.sendWithRetry(0, "roster").equals("1"));
+        log("roster recorded; the nodes sign and validate records");
     }
 
     private void runRound(

@@ -38,6 +38,10 @@ final class PostRunVerifier {
         cluster.setClocksAhead(NodeFault.MAX_CLOCK_SKEW); // makes timers due that were set by a clock this far ahead
         for (int node = 0; node < MultiProcessCluster.NODES; node++) {
             checkConsistency(node);
+            String rejected = cluster.sendWithRetry(node, "rejected");
+            if (!rejected.isBlank()) {
+                violations.add(MultiProcessCluster.name(node) + " has rejected honest records: " + rejected);
+            }
         }
         cluster.findDivergence().ifPresent(violations::add);
         return violations;

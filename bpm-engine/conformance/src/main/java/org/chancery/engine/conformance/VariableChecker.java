@@ -236,6 +236,8 @@ final class VariableChecker {
             findings.addUnchecked(step, activity.node.id(), expected);
         } else if (recorded == WITHHELD && !receiver.model.checkedFacts().contains(mapping.name())) {
             findings.addUnchecked(step, activity.node.id(), ExpressionResult.missing(Set.of(mapping.name())));
+            // A member sees all but personal values, and a result is personal only if its expression reads one.
+            recordState.unexplained.add(mapping.name() + " to a personal value");
         } else if (recorded == WITHHELD || !CaseValues.areEqual(recorded, expected.value())) {
             boolean shown = !step.object("set").containsKey(mapping.name()); // findings never quote a disclosed value
             findings.addDeviation(

@@ -24,6 +24,7 @@ import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.engine.waiting.ExternalTaskStep;
+import org.chancery.ledger.Sha256;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -156,7 +157,12 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
                         version,
                         form,
                         values,
-                        original.idempotencyKey() + link.appeal(),
+                        original.idempotencyKey()
+                                + link.appeal()
+                                + engine.ledger()
+                                        .memberSecret()
+                                        .map(Sha256::hex)
+                                        .orElse(""), // unpredictable to other members
                         (connection, number) -> {
                             if (!new AppealRepository(connection).linkNewCase(link.appeal(), number)) {
                                 throw EngineTransaction.conflict("the appeal has a new case already");

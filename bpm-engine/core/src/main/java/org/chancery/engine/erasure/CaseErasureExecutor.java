@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.RecordId;
 import org.chancery.engine.api.erasure.ErasureService.Erasure;
 import org.chancery.engine.api.erasure.ErasureService.HoldKind;
@@ -15,9 +16,11 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.OwnedRows;
+import org.chancery.engine.spi.module.IndependentItems;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
+import org.slf4j.LoggerFactory;
 
 /**
  * Executes the erasure of persons in cases.
@@ -51,9 +54,15 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
 
     @Override
     protected List<Erasure> findUnfinished() {
-        transactions
-                .run(connection -> new ErasureRepository(connection).findOwnRequestsConfirmedElsewhere())
-                .forEach(this::followUnlessHeld);
+        try {
+            IndependentItems.runAll(
+                    transactions.run(
+                            connection -> new ErasureRepository(connection).findOwnRequestsConfirmedElsewhere()),
+                    this::followUnlessHeld);
+        } catch (EngineException.Failed | EngineException.NotPermitted refused) {
+            LoggerFactory.getLogger(CaseErasureExecutor.class)
+                    .warn("Could not follow an erasure; will retry: {}", refused.code());
+        }
         return transactions.run(connection -> new ErasureRepository(connection).findUnfinished());
     }
 

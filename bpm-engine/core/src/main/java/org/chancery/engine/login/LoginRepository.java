@@ -33,7 +33,7 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
     /** What another organisation reports about a login counts for nothing. */
     private boolean hasEntry(String login, String outcome, MemberScope scope) {
         return exists(
-                "select 1 from CH_LOGIN where LOGIN_ = ? and " + outcome + " and " + scope.nodeCondition("NODE_"),
+                "select 1 from CH_LOGIN where LOGIN_ = ? and " + outcome + " and " + scope.ownNodeCondition("NODE_"),
                 login);
     }
 

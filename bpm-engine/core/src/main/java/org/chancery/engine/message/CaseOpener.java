@@ -25,6 +25,7 @@ import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.ledger.Sha256;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.incident.IncidentContext;
 import org.operaton.bpm.engine.impl.persistence.entity.IncidentEntity;
@@ -111,7 +112,9 @@ public record CaseOpener(ShardContext shard, CaseStarter starter, FormInputValid
                 version,
                 target.form(),
                 target.validate(input, values, personal.keySet()),
-                opener.idempotencyKey() + message.id(),
+                opener.idempotencyKey()
+                        + message.id()
+                        + here.ledger().memberSecret().map(Sha256::hex).orElse(""), // unpredictable to other members
                 (connection, number) -> {
                     new OpeningAllowance(generation, 0).save(connection, number);
                     filer.filter(any -> !exOfficio)

@@ -9,12 +9,13 @@ import org.chancery.engine.scripting.PersonalValueStore;
 import org.chancery.engine.spi.cases.EngineRuntime;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.privacy.PersonalValue;
+import org.chancery.engine.spi.sql.UnreadableRowHandler;
 import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 import org.slf4j.LoggerFactory;
 
 /** Connects the static methods of the SPI to Operaton's command on the current thread. */
-public final class OperatonRuntime implements EngineRuntime {
+public final class OperatonRuntime implements EngineRuntime, UnreadableRowHandler {
 
     @Override
     public EngineTransaction transaction(Connection connection) {

@@ -231,7 +231,10 @@ record NotificationRepository(Connection connection) {
 
     String findRecipient(String caseNumber, int number) {
         String sql = "select APPLICANT_ from CH_NOTIFICATION where CASE_NUMBER_ = ? and NUMBER_ = ?";
-        return Jdbc.strings(connection, sql, caseNumber, number).getFirst();
+        // An inherited outbox may name a notification that does not exist.
+        return Jdbc.strings(connection, sql, caseNumber, number).stream()
+                .findFirst()
+                .orElse("");
     }
 
     int nextNumber(CaseEntity file) {

@@ -202,7 +202,8 @@ public record CaseHistoryService(ProcessEngine engine) {
 
     /** Returns the person who requested a deployment; empty if the node itself deployed it. */
     public Optional<String> findDeployer(String deploymentId) {
-        String sql = "select USER_ID_ from ACT_HI_OP_LOG where DEPLOYMENT_ID_ = ? and OPERATION_TYPE_ = 'Create'";
+        String sql = "select USER_ID_ from ACT_HI_OP_LOG where DEPLOYMENT_ID_ = ? and OPERATION_TYPE_ = 'Create'"
+                + " and coalesce(PROC_INST_ID_, '') = ''";
         return run(connection -> Jdbc.first(connection, sql, row -> row.getString(1), deploymentId));
     }
 

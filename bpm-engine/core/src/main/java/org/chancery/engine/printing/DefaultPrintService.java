@@ -92,7 +92,7 @@ final class DefaultPrintService implements PrintService {
     /** Nobody can validate what another organisation has rendered. */
     private String andOwnFile() {
         MemberScope scope = context.ledger().memberScope();
-        return scope.isShared() ? " and " + scope.nodeCondition("coalesce(NODE_, '')") : "";
+        return scope.isShared() ? " and " + scope.ownNodeCondition("NODE_") : "";
     }
 
     private Optional<byte[]> decrypt(String record, String associatedData) {

@@ -77,7 +77,7 @@ final class DrawnTaskListener implements TaskListener {
         Set<String> holders = findOtherHolders(task);
         return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAccounts())
                 .stream()
-                .filter(member -> member.groups().contains(assignment.group()))
+                .filter(member -> TaskAssignment.departments(member).contains(assignment.group()))
                 .filter(member ->
                         member.hasRole(Actor.Role.CLERK) || member.roles().isEmpty()) // disabled
                 .filter(member -> !holders.contains(member.personId()) && !after.equals(Optional.of(member.personId())))

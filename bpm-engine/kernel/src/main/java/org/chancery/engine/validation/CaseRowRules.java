@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -128,10 +129,28 @@ final class CaseRowRules {
                             .limit(1)
                             .anyMatch(start -> index.reviewsAppeals(start.inherited("model")));
             require(
-                    link.isInsert() ? isLodged : !link.isDelete() && !link.updates("ORIGINAL_", "ATTEMPT_"),
+                    link.isInsert()
+                            ? isLodged
+                            : !link.isDelete()
+                                    && !link.updates("ORIGINAL_", "ATTEMPT_")
+                                    && link.before()
+                                            .orElseThrow()
+                                            .text("NEW_CASE_")
+                                            .isEmpty()
+                                    && isSameService(
+                                            rows,
+                                            link.row().text("ORIGINAL_"),
+                                            link.row().text("NEW_CASE_")),
                     Rule.ROWS,
                     "it has an appeal that nobody has lodged");
         }
+    }
+
+    private static boolean isSameService(RowValidator rows, String original, String next) {
+        RowChange.Row first = rows.find("CH_CASE", original).row();
+        return rows.find("CH_CASE", next).after().stream()
+                .anyMatch(second -> Stream.of("SERVICE_", "APPLICANT_")
+                        .allMatch(column -> first.text(column).equals(second.text(column))));
     }
 
     /** Returns whether the activity instance or process with this tag is open after the record. */
@@ -285,20 +304,31 @@ final class CaseRowRules {
 
     /** Screens take from the history who has completed a task. */
     private void checkTaskHistory() throws InvalidRecordException {
-        for (RowImage row : history("ACT_HI_TASKINST")) {
-            boolean completes = "completed".equals(row.value("DELETE_REASON_"));
+        List<RowImage> images = history("ACT_HI_TASKINST");
+        Set<Object> completed = images.stream()
+                .filter(row -> "completed".equals(row.value("DELETE_REASON_")))
+                .map(row -> row.key()[0])
+                .collect(Collectors.toSet());
+        Map<Object, Object> assignees = new HashMap<>();
+        Set<Object> open = new HashSet<>();
+        changes("ACT_RU_TASK").forEach(task -> open.add(task.row().text("ID_")));
+        for (RowImage row : images) {
+            Object id = row.key()[0];
+            if (row.change() == RowImage.Change.INSERT && !completed.contains(id)) {
+                open.add(id); // it may end in the same record
+            }
             require(
-                    row.value("ASSIGNEE_") == null && !completes
-                            || rows.changedRows("ACT_RU_TASK").stream()
-                                            .anyMatch(task -> task.key[0].equals(row.key()[0]))
-                                    && (!completes
-                                            || record.actor("key")
-                                                    .equals(RecordDigests.personKey(
-                                                            salt, String.valueOf(row.value("ASSIGNEE_")))))
-                            || row.change() == RowImage.Change.INSERT && !completes,
+                    row.change() != RowImage.Change.DELETE && open.contains(id),
                     Rule.ROWS,
-                    "its history says that someone else has done a task");
+                    "it rewrites the history of a task");
+            assignees.put(id, Objects.requireNonNullElse(row.value("ASSIGNEE_"), assignees.getOrDefault(id, "")));
         }
+        require(
+                completed.stream()
+                        .allMatch(id ->
+                                record.actor("key").equals(RecordDigests.personKey(salt, (String) assignees.get(id)))),
+                Rule.ROWS,
+                "its history says that someone else has done a task");
     }
 
     /** Returns the record's changes to one table of the case's history. */
@@ -490,10 +520,7 @@ final class CaseRowRules {
         Stream<String> numbers = opening.type().equals("reopened")
                 ? rows.changes("CH_APPEAL").stream()
                         .filter(appeal -> appeal.updates("NEW_CASE_")
-                                && appeal.before()
-                                        .orElseThrow()
-                                        .text("NEW_CASE_")
-                                        .isEmpty()
+                                && appeal.row().text("NEW_CASE_").equals(number)
                                 && rows.find("CH_CASE", appeal.row().text("APPEAL_"))
                                         .row()
                                         .text("STATUS_")

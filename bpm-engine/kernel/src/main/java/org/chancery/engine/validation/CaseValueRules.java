@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,6 +25,7 @@ import org.chancery.engine.spi.conformance.RecordedRows;
 import org.chancery.engine.spi.conformance.RowChange;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.engine.template.TaskTemplates;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.MemberSignature;
@@ -40,6 +42,10 @@ final class CaseValueRules {
     private static final Set<String> LOOP_VARIABLES =
             Set.of("loopCounter", "nrOfActiveInstances", "nrOfCompletedInstances");
 
+    /** The types whose value is what {@link StoredVariable} reads. */
+    private static final Set<Object> TYPES = Set.of(
+            "null", "string", "boolean", "short", "integer", "long", "decimal", "date", "temporal", "json", "personal");
+
     private final OpenedRecord record;
     private final CaseRowRules file;
     private final RecordIndex index;
@@ -54,6 +60,9 @@ final class CaseValueRules {
 
     /** The names of the input parameters that the record sets, and of the variables whose scopes it ends. */
     private final Set<String> local = new HashSet<>();
+
+    /** The variables that get a personal value other than from a mapping. */
+    private final Set<String> encrypted = new HashSet<>();
 
     /** The commitments of the personal fields that the events state. */
     private final Map<String, String> fields = new HashMap<>();
@@ -80,6 +89,10 @@ final class CaseValueRules {
                 } else if (value.transition() == position && isOwn(event, "variable")) {
                     String text = value.opened().orElseThrow().value();
                     state(event, value.name(), stored -> stored.toString().equals(text));
+                    if (StoredVariable.parse(text).isPersonal()
+                            && event.text("mapping").isEmpty()) {
+                        encrypted.add(value.name());
+                    }
                 }
             }
             if (isOwn(event, "variable")) {
@@ -162,20 +175,28 @@ final class CaseValueRules {
                         requireStated(name, row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_")));
             }
         }
+        Set<Object> created = new HashSet<>();
         for (RowImage row : file.history("ACT_HI_VARINST")) {
             Object id = row.key()[0];
             Optional<RowChange.Row> running =
                     file.rows().find("ACT_RU_VARIABLE", id).before();
+            boolean isNew = running.isEmpty()
+                    && (row.change() == RowImage.Change.INSERT ? created.add(id) : created.contains(id));
+            // The history of a variable ends with its row.
+            boolean mayChange = isNew || running.isPresent() && row.change() == RowImage.Change.UPDATE;
+            Object name = running.<Object>map(old -> old.text("NAME_")).orElse(names.get(id));
             StoredVariable known =
                     latest.containsKey(id) || running.isEmpty() ? latest.get(id) : toVariable(running.get());
+            boolean hasValue = Stream.of("VAR_TYPE_", "TEXT_", "LONG_").anyMatch(column -> row.value(column) != null);
             require(
-                    known != null
-                            && row.value("VAR_TYPE_") != null
-                            && known.equals(toVariable(row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_")))
-                            && (row.value("NAME_") == null
-                                    || row.value("NAME_")
-                                            .equals(running.<Object>map(old -> old.text("NAME_"))
-                                                    .orElse(names.get(id)))),
+                    mayChange
+                            && name != null
+                            && names.getOrDefault(id, name).equals(name)
+                            && Objects.requireNonNullElse(row.value("NAME_"), name)
+                                    .equals(name)
+                            && (!hasValue
+                                    || toVariable(row.value("VAR_TYPE_"), row.value("TEXT_"), row.value("LONG_"))
+                                            .equals(known)),
                     Rule.ROWS,
                     "its history has two values of a variable");
         }
@@ -208,7 +229,7 @@ final class CaseValueRules {
             RowChange.Row row = variable.row();
             String name = row.text("NAME_");
             boolean explained = !variable.isInsert()
-                    || row.text("VAR_SCOPE_").equals(root)
+                    || row.text("VAR_SCOPE_").equals(root) && !Boolean.TRUE.equals(row.get("IS_CONCURRENT_LOCAL_"))
                     || local.contains(name)
                     || isOfLoop(name);
             for (LastValue last : lastValues) {
@@ -274,6 +295,7 @@ final class CaseValueRules {
 
     /** A commitment covers a number's text, but the engine reads the other column. */
     private static StoredVariable toVariable(Object type, Object text, Object number) throws InvalidRecordException {
+        require(TYPES.contains(type), Rule.ROWS, "a variable has an unknown type");
         require(
                 text == null || number == null || text.equals(number.toString()),
                 Rule.ROWS,
@@ -326,6 +348,12 @@ final class CaseValueRules {
 
     private boolean hasSource(Assignment value) {
         String name = value.name();
+        if (encrypted.contains(name) && !value.personal() && !fields.containsKey(name)) {
+            // The checker accepts any flow that depends on a personal value, so the model must say that it is one.
+            return findStepsRunningAt(value)
+                    .flatMap(CaseValueRules::configure)
+                    .anyMatch(task -> task.personalOutputs().contains(name));
+        }
         if (value.submitted() && !isByGuest(record) && isInCompletedForm(name)) {
             return true;
         }
@@ -343,7 +371,7 @@ final class CaseValueRules {
 
     private boolean isUndeclared(Assignment value) {
         boolean opensCase = file.rows().find("CH_CASE", file.number()).isInsert();
-        return opensCase && value.submitted()
+        return opensCase && value.submitted() && (value.personal() || !encrypted.contains(value.name()))
                 || value.name().equals("nrOfInstances") // the checker counts them
                 || value.personal() && !isByGuest(record) && file.has("request-closed")
                 || findStepsRunningAt(value)
@@ -373,11 +401,15 @@ final class CaseValueRules {
     }
 
     private static Set<String> outputsOf(ModelElement step) {
-        return TaskTemplates.find(step.handler()).stream()
-                .map(template -> template.configure(new TemplateProperties(
-                        name -> Optional.ofNullable(step.properties().get(name)), () -> Optional.of("any"))))
+        return configure(step)
                 .flatMap(task -> Stream.concat(task.outputs().keySet().stream(), task.personalOutputs().stream()))
                 .collect(Collectors.toSet());
+    }
+
+    private static Stream<TemplateTask> configure(ModelElement step) {
+        return TaskTemplates.find(step.handler()).stream()
+                .map(template -> template.configure(new TemplateProperties(
+                        name -> Optional.ofNullable(step.properties().get(name)), () -> Optional.of("any"))));
     }
 
     private boolean isInCompletedForm(String name) {

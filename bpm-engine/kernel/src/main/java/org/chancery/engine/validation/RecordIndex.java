@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
@@ -26,6 +28,7 @@ final class RecordIndex {
     private static final String SALT = "salt ";
     private static final String FILE = "file ";
     private static final String FIELD = "field ";
+    private static final String SUBJECTS = "subjects";
 
     private final ValidatorStateFile state;
 
@@ -54,6 +57,11 @@ final class RecordIndex {
         try {
             JsonNode form = JsonCodec.parse(includes.resolve(text));
             String id = form.path("id").asString("");
+            Set<String> subjects = new TreeSet<>(listSubjects(state));
+            components(form)
+                    .forEach(field ->
+                            subjects.add(field.at("/properties/subject").asString("")));
+            state.put(SUBJECTS, String.join("\n", subjects).getBytes(StandardCharsets.UTF_8));
             components(form)
                     .filter(field -> !field.path("readonly").asBoolean(false)
                             && !field.path("disabled").asBoolean(false))
@@ -62,6 +70,13 @@ final class RecordIndex {
         } catch (JacksonException | EngineException unusable) {
             // No task can have this form.
         }
+    }
+
+    /** Returns the names of all data subjects in released forms. */
+    static List<String> listSubjects(ValidatorStateFile state) {
+        return state.get(SUBJECTS).stream()
+                .flatMap(names -> new String(names, StandardCharsets.UTF_8).lines())
+                .toList();
     }
 
     private static Stream<JsonNode> components(JsonNode parent) {

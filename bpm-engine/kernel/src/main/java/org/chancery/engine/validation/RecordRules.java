@@ -2,6 +2,7 @@ package org.chancery.engine.validation;
 
 import static org.chancery.engine.spi.conformance.InvalidRecordException.require;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +100,12 @@ record RecordRules(RecordIndex index, MemberRoster roster) {
                 members.valueStream().noneMatch(value -> value.isNull() || value.isFloatingPointNumber()),
                 Rule.FORMAT,
                 "it has a member that is null or a fraction");
+        require(
+                Collections.disjoint(
+                        members.path("set").propertyNames(),
+                        members.path("facts").propertyNames()),
+                Rule.FORMAT,
+                "it has two values of one name");
         require(
                 !members.has("process")
                         || members.has("model") && members.path("version").isIntegralNumber(),

@@ -42,8 +42,8 @@ final class RowValidator implements RecordedRows {
     private static final String ARCHIVED = "archived ";
     private static final String HISTORY = "history ";
     private static final String OPEN = "open ";
-    /** The history tables in which nodes look up a row's case by its id. */
-    private static final Set<String> INDEXED_HISTORY = Set.of("ACT_HI_PROCINST", "ACT_HI_TASKINST");
+    /** The history tables in which a row must not replace one of another case, or an earlier one. */
+    private static final Set<String> INDEXED_HISTORY = Set.of("ACT_HI_PROCINST", "ACT_HI_TASKINST", "ACT_HI_VARINST");
 
     private final GatedSchema tables = InstalledSchema.INSTANCE.tables();
     private static final List<RowRuleExtension> MODULES = EngineModules.installed().stream()
@@ -293,7 +293,15 @@ final class RowValidator implements RecordedRows {
             for (RowImage row : group.getValue()) {
                 String table = row.table().name();
                 require(
-                        RowChangeSet.isWellFormed(row) && !(root.isEmpty() && INDEXED_HISTORY.contains(table)),
+                        RowChangeSet.isWellFormed(row)
+                                && InstalledSchema.INSTANCE
+                                        .constraints()
+                                        .get(table)
+                                        .accepts(row)
+                                && !(INDEXED_HISTORY.contains(table)
+                                        && (root.isEmpty()
+                                                || row.change() == RowImage.Change.INSERT
+                                                        && state.contains(HISTORY + table + row.key()[0]))),
                         Rule.ROWS,
                         "its row of " + table + " does not fit its table");
                 require(

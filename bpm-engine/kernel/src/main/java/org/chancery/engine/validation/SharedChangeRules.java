@@ -48,6 +48,17 @@ record SharedChangeRules(OpenedRecord record, RowValidator rows, MemberRoster ro
                 || record.images("ACT_GE_BYTEARRAY").anyMatch(file -> file.value("DEPLOYMENT_ID_") != null)) {
             checkRelease(released);
         }
+        for (RowChange operation : rows.changes("ACT_HI_OP_LOG")) {
+            RowChange.Row row = operation.row();
+            require(
+                    !row.text("OPERATION_TYPE_").equals("Create")
+                            || row.text("DEPLOYMENT_ID_").isEmpty()
+                            || !row.text("PROC_INST_ID_").isEmpty()
+                            || rows.changes("ACT_RE_DEPLOYMENT").stream()
+                                    .anyMatch(own -> own.row().text("ID_").equals(row.text("DEPLOYMENT_ID_"))),
+                    Rule.ROWS,
+                    "it says who has made another release");
+        }
         for (RowChangeSet.Entry entry : rows.changedRows(RowOwner.Type.APPROVED)) {
             RowChange.Row row = entry.after().orElseThrow();
             rows.requireApproved("entry " + row.text("REGISTER_") + " " + row.text("KEY_") + " " + row.text("VALUE_"));

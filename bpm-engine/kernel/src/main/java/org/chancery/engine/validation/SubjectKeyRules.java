@@ -22,6 +22,7 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
 
     private static final String ERASABLE = "erasable ";
     private static final String REQUESTED = "erasure requested ";
+    private static final String OWN_REQUEST = "erasure request ";
     private static final String AUTHORISED = "erasure authorised ";
     private static final String CASE_COUNT = "key cases ";
     private static final String USE = "key use ";
@@ -59,7 +60,7 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
                             && (!erasure.isInsert()
                                     || !erasure.row().text("REQUESTED_BY_").equals(person)
                                     || isRequestBy(person)
-                                    || state.contains(REQUESTED + person)
+                                    || state.getLong(REQUESTED + person) > 0
                                             && findUse(person, erasure.row().text("CASE_NUMBER_")) != Use.NONE),
                     Rule.AUTHORITY,
                     "it invents a person's request for erasure");
@@ -101,16 +102,29 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
     void store() {
         inserted("CH_CASE").forEach(this::addCase);
         for (RowChange field : rows.changes("CH_FIELD")) {
-            addUse(field.row().text("PERSON_ID_"), field.row().text("CASE_NUMBER_"), false);
+            String key = field.row().text("PERSON_ID_");
+            String number = field.row().text("CASE_NUMBER_");
+            if (key.startsWith("p-") || isPseudonymIn(number, key, field.row().text("FIELD_"))) {
+                addUse(key, number, false);
+            }
         }
         inserted("CH_PARTY").forEach(party -> {
             String number = party.text("CASE_NUMBER_");
             addUse(subjectIdsOf(rows.find("CH_CASE", number).row()).forSubject(party.text("PARTY_")), number, false);
         });
-        record.part().actor().filter(this::isRequestBy).ifPresent(person -> state.add(REQUESTED + person));
+        // A request stands until the erasure that the person has asked for is declined, whatever happens to its copies.
+        inserted("CH_ERASURE")
+                .filter(row -> isRequestBy(row.text("PERSON_ID_")))
+                .forEach(row -> {
+                    state.add(OWN_REQUEST + row.text("ID_"));
+                    countRequests(row.text("PERSON_ID_"), 1);
+                });
         inState("CH_ERASURE", "DECLINED")
-                .filter(row -> row.text("REQUESTED_BY_").equals(row.text("PERSON_ID_")))
-                .forEach(row -> state.remove(REQUESTED + row.text("PERSON_ID_")));
+                .filter(row -> state.contains(OWN_REQUEST + row.text("ID_")))
+                .forEach(row -> {
+                    state.remove(OWN_REQUEST + row.text("ID_"));
+                    countRequests(row.text("PERSON_ID_"), -1);
+                });
         inserted("CH_ERASURE_KEY")
                 .forEach(key -> release(
                         key.text("PERSON_ID_"),
@@ -121,6 +135,10 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
             state.putLong(
                     DRAFT_EXPIRY + draft.row().text("KEY_ID_"), draft.row().number("EXPIRES_AT_"));
         }
+    }
+
+    private void countRequests(String person, int change) {
+        state.putLong(REQUESTED + person, state.getLong(REQUESTED + person) + change);
     }
 
     private Stream<RowChange.Row> inserted(String table) {
@@ -135,6 +153,14 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
 
     private static CaseSubjectIds subjectIdsOf(RowChange.Row file) {
         return CaseSubjectIds.of(file.text("APPLICANT_"), file.text("IDEMPOTENCY_KEY_"));
+    }
+
+    /** A case's documents may need a key that no field has used, so only the case that derives a key may claim it. */
+    private boolean isPseudonymIn(String number, String key, String listEntry) {
+        return rows.find("CH_CASE", number).after().map(SubjectKeyRules::subjectIdsOf).stream()
+                .flatMap(ids -> Stream.concat(Stream.of(listEntry), RecordIndex.listSubjects(state).stream())
+                        .map(ids::forSubject))
+                .anyMatch(key::equals);
     }
 
     private void addCase(RowChange.Row file) {
@@ -154,11 +180,14 @@ record SubjectKeyRules(ValidatorStateFile state, OpenedRecord record, RowValidat
     }
 
     private void release(String key, String number) {
+        if (!key.startsWith("p-") && isPseudonymIn(number, key, "")) {
+            addUse(key, number, false); // the case may have used it only for documents
+        }
         Use use = findUse(key, number);
         if (use == Use.ENTRUSTED || use == Use.CLAIMED) {
             putUse(key, number, Use.RELEASED);
             state.putLong(CASE_COUNT + key, state.getLong(CASE_COUNT + key) - 1);
-            if (use == Use.ENTRUSTED || state.contains(REQUESTED + key)) {
+            if (use == Use.ENTRUSTED || state.getLong(REQUESTED + key) > 0) {
                 state.add(AUTHORISED + key);
             }
             if (state.getLong(CASE_COUNT + key) == 0 && state.contains(AUTHORISED + key)) {

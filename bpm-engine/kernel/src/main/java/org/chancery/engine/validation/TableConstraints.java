@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.gate.LeafMarkerRepository;
 import org.chancery.engine.rowimage.ColumnKind;
 import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.TableDefinition;
 
 /**
@@ -94,6 +95,19 @@ record TableConstraints(
             }
         }
         return indexes.stream().allMatch(index -> countBytes(index, values) <= MAX_INDEX_BYTES);
+    }
+
+    /** The same for a row of the history, of which only this change is known. */
+    boolean accepts(RowImage image) {
+        Object[] values = new Object[columns.size()];
+        for (int i = 0; i < image.columns().length; i++) {
+            int column = image.columns()[i];
+            values[column] = image.values()[i];
+            if (!fits(image.table().kind(column), columns.get(column), values[column])) {
+                return false;
+            }
+        }
+        return image.change() != RowImage.Change.INSERT || accepts(image.table(), values);
     }
 
     private static boolean fits(ColumnKind kind, Column column, Object value) {

@@ -375,6 +375,19 @@ class RecordValidatorTest {
     }
 
     @Test
+    void eventCannotGiveTheCheckerAndTheRowsDifferentValues() {
+        assertRejected(
+                signedByMarket(decision.replace(
+                        "\\{\"verdict\":\"supplement\"},\"set\"", "{\"score\":9,\"verdict\":\"supplement\"},\"set\"")),
+                Rule.FORMAT,
+                "two values of one name");
+        assertRejected(
+                signedByMarket(decision.withColumn("ACT_RU_VARIABLE", "TYPE_", _ -> "double")),
+                Rule.ROWS,
+                "unknown type");
+    }
+
+    @Test
     void historyNamesWhoeverHasCompletedTheTask() {
         assertRejected(
                 signedByMarket(decision.withColumn("ACT_HI_TASKINST", "ASSIGNEE_", _ -> "p-wang")),

@@ -12,6 +12,7 @@ import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.module.IndependentItems;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.Ledger;
@@ -29,14 +30,17 @@ public record ReleaseMigrationTask(
 
     @Override
     public void run() {
-        for (String id :
-                main(repository -> ReleaseRepository.findDueMigrations(repository.connection(), clock.instant()))) {
-            if (transactions
-                    .run(connection -> new KeyValueRepository(connection).find(SUBMITTED_REGISTER, id))
-                    .isEmpty()) {
-                main(repository -> findApproved(repository, id))
-                        .ifPresent(release -> submitMigration(release, main(repository -> repository.approver(id))));
-            }
+        IndependentItems.runAll(
+                main(repository -> ReleaseRepository.findDueMigrations(repository.connection(), clock.instant())),
+                this::submitOnce);
+    }
+
+    private void submitOnce(String id) {
+        if (transactions
+                .run(connection -> new KeyValueRepository(connection).find(SUBMITTED_REGISTER, id))
+                .isEmpty()) {
+            main(repository -> findApproved(repository, id))
+                    .ifPresent(release -> submitMigration(release, main(repository -> repository.approver(id))));
         }
     }
 

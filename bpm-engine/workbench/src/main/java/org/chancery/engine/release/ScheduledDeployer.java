@@ -30,6 +30,7 @@ import org.chancery.engine.persistence.DeploymentLeafFinder;
 import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.engine.shard.PrerequisiteRunner;
 import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.spi.module.IndependentItems;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.MemberScope;
@@ -101,7 +102,7 @@ public final class ScheduledDeployer implements ReleaseScheduler {
 
     @Override
     public void deployDue() {
-        findDue().forEach(this::activate);
+        IndependentItems.runAll(findDue(), this::activate);
     }
 
     @Override

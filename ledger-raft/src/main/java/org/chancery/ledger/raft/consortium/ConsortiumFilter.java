@@ -168,9 +168,10 @@ public final class ConsortiumFilter implements EntryFilter, AutoCloseable {
     }
 
     private static Optional<EntryValidator.Factory> findFactory(MemberRoster roster) {
-        return ServiceLoader.load(EntryValidator.Factory.class, ConsortiumFilter.class.getClassLoader())
-                .findFirst()
-                .filter(factory -> factory.supports(roster.rules()));
+        return ServiceLoader.load(EntryValidator.Factory.class, ConsortiumFilter.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(factory -> factory.supports(roster.rules()))
+                .findFirst();
     }
 
     /**

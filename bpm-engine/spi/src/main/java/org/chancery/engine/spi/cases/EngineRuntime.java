@@ -15,12 +15,6 @@ public interface EngineRuntime {
 
     EngineTransaction transaction(Connection connection);
 
-    /**
-     * Throws the failure, unless the ledger is shared. There, any organisation can put nonsense into a row that it owns,
-     * and that must not break the others' queries. Leaving the row out is safe, because its owner could have deleted it.
-     */
-    void onUnreadableRow(Connection connection, RuntimeException failure);
-
     Instant now();
 
     ZoneId zone();

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.EngineException;
-import org.chancery.engine.spi.cases.EngineRuntime;
 import org.chancery.ledger.LedgerException;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,7 @@ public final class Jdbc {
         }
     }
 
-    /** On a shared ledger, leaves out a row that cannot be read; see {@link EngineRuntime#onUnreadableRow}. */
+    /** On a shared ledger, leaves out a row that cannot be read; see {@link UnreadableRowHandler}. */
     public static <T> List<T> query(Connection connection, String sql, RowReader<T> row, @Nullable Object... values) {
         try (PreparedStatement statement = prepare(connection, sql, values);
                 ResultSet resultSet = statement.executeQuery()) {
@@ -54,7 +53,7 @@ public final class Jdbc {
                     if (!isCausedByRow(failure)) {
                         throw failure;
                     }
-                    EngineRuntime.INSTANCE.onUnreadableRow(connection, failure);
+                    UnreadableRowHandler.INSTANCE.onUnreadableRow(connection, failure);
                 }
             }
             return rows;

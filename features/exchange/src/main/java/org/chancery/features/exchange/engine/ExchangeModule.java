@@ -29,6 +29,7 @@ import org.chancery.features.exchange.ExchangeAuditService;
 import org.chancery.features.exchange.OfferService;
 import org.chancery.features.exchange.conformance.ExchangeConformance;
 import org.chancery.ledger.Violation.Rule;
+import tools.jackson.databind.JsonNode;
 
 /** Connects connectors, offers and endpoints to the engine. */
 public final class ExchangeModule
@@ -155,15 +156,9 @@ public final class ExchangeModule
         for (RowChange exchange : record.changes("CH_EXCHANGE")) {
             RowChange.Row row = exchange.row();
             if (row.text("STATE_").equals("WAITING")) {
+                JsonNode call = JsonCodec.parse(row.text("DETAILS_"));
                 require(
-                        record
-                                .find(
-                                        "ACT_RU_EXECUTION",
-                                        JsonCodec.parse(row.text("DETAILS_"))
-                                                .path("step")
-                                                .asString(""))
-                                .after()
-                                .stream()
+                        record.find("ACT_RU_EXECUTION", call.path("step").asString("")).after().stream()
                                 .map(step -> record.find("ACT_RU_EXECUTION", step.text("PROC_INST_ID_"))
                                         .row())
                                 .map(process -> record.find("CH_CASE_SALT", process.text("ROOT_PROC_INST_ID_"))
@@ -171,6 +166,14 @@ public final class ExchangeModule
                                 .allMatch(salt -> salt.text("NUMBER_").equals(row.text("CASE_"))),
                         Rule.ROWS,
                         "its call is for a step of another case");
+                require(
+                        record.find("ACT_RU_EXECUTION", call.path("step").asString("")).after().stream()
+                                .allMatch(step -> !exchange.isInsert() && !exchange.updates("DETAILS_", "STATE_")
+                                        || step.text("PROC_DEF_ID_")
+                                                .equals(call.path("definitionId")
+                                                        .asString(""))),
+                        Rule.ROWS,
+                        "its call is for a connector of another service");
             }
         }
         for (RowChange policy : record.changes("CH_PEER_POLICY")) {
