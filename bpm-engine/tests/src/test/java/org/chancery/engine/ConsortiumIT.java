@@ -780,7 +780,7 @@ class ConsortiumIT {
         for (String number : numbers) {
             complete(MARKET, AMR_LI, number, GRANT);
         }
-        assertThatThrownBy(() -> attach.accept(numbers.getLast())).hasStackTraceContaining("too large for version 2");
+        assertThatThrownBy(() -> attach.accept(numbers.getLast())).hasMessageContaining("consortium.invalid");
         assertSameLog();
         assertThat(NextRulesProvider.IN_USE)
                 .filteredOn(state -> state.startsWith(temp))

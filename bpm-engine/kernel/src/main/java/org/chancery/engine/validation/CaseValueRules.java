@@ -351,8 +351,8 @@ final class CaseValueRules {
         if (encrypted.contains(name) && !value.personal() && !fields.containsKey(name)) {
             // The checker accepts any flow that depends on a personal value, so the model must say that it is one.
             return findStepsRunningAt(value)
-                    .flatMap(CaseValueRules::configure)
-                    .anyMatch(task -> task.personalOutputs().contains(name));
+                    .anyMatch(step -> step.resultVariable().equals(name) // the checker recomputes it
+                            || configure(step).anyMatch(task -> task.personalOutputs().contains(name)));
         }
         if (value.submitted() && !isByGuest(record) && isInCompletedForm(name)) {
             return true;
