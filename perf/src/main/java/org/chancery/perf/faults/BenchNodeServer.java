@@ -122,7 +122,7 @@ public final class BenchNodeServer {
                 engine.ledger().consortium().stream()
                         .flatMap(consortium -> consortium.rejectedEntries().stream())
                         .map(entry -> entry.violation().toString())
-                        .collect(Collectors.joining("; "));
+                        .collect(Collectors.joining("; ", "[", "]"));
             case "state" -> shards().stream().map(BenchNodeServer::state).collect(Collectors.joining(", "));
             case "heap" -> {
                 System.gc();

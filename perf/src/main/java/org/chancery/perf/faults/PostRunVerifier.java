@@ -39,7 +39,7 @@ final class PostRunVerifier {
         for (int node = 0; node < MultiProcessCluster.NODES; node++) {
             checkConsistency(node);
             String rejected = cluster.sendWithRetry(node, "rejected");
-            if (!rejected.isBlank()) {
+            if (!"[]".equals(rejected)) {
                 violations.add(MultiProcessCluster.name(node) + " has rejected honest records: " + rejected);
             }
         }

@@ -352,7 +352,8 @@ final class CaseValueRules {
             // The checker accepts any flow that depends on a personal value, so the model must say that it is one.
             return findStepsRunningAt(value)
                     .anyMatch(step -> step.resultVariable().equals(name) // the checker recomputes it
-                            || configure(step).anyMatch(task -> task.personalOutputs().contains(name)));
+                            || configure(step)
+                                    .anyMatch(task -> task.personalOutputs().contains(name)));
         }
         if (value.submitted() && !isByGuest(record) && isInCompletedForm(name)) {
             return true;
